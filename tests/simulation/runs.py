@@ -1,5 +1,6 @@
 """`run` on simulated nodes: the real agent, in this process, with a simulated scheduler."""
 
+import functools
 import io
 import json
 import os
@@ -36,7 +37,7 @@ class Script:
 
 class Runs:
     def __init__(self, site, patch):
-        self.script = None
+        self.script, self._watchers = None, {}
         self._site, self._trees, self._record = site, {}, None
 
         def request(remote, verb, args, *, write=None, read=None):
@@ -44,7 +45,8 @@ class Runs:
 
         patch.setattr(Remote, "request", request)
         patch.setattr(agent.Agent, "_call", lambda *args, **_options: self._call_scheduler(*args))
-        patch.setattr(agent.Agent, "_start_watcher", lambda *_: None)
+        patch.setattr(agent.Agent, "_start_watcher", lambda *args: self._start_watcher(*args[:1], *args[2:]))
+        patch.setattr(agent, "run", functools.partial(self._run_program, agent.run))
         patch.setattr(agent, "read_login_environment", dict)
         patch.setattr(agent, "WAIT_SECONDS", 0)
 
@@ -76,11 +78,29 @@ class Runs:
             raise ClusterError(f"{remote.master}: {error}") from error
         finally:
             os.environ["HOME"] = outer
+        self._let_watchers_finish()
         stdout.seek(0)
         reply = json.loads(stdout.readline().removeprefix(agent.REPLY))
         if read:
             read(stdout)
         return reply
+
+    def _start_watcher(self, server, *args):
+        server._watcher.touch()
+        self._watchers[server.root] = functools.partial(server.watch, *args)
+
+    def _let_watchers_finish(self):
+        """A watcher runs in the background. Only its last query matters here."""
+        for root in [root for root in self._watchers if self._trees[root][0]["state"] == "finished"]:
+            with self._site.acting(None):
+                self._watchers.pop(root)()
+
+    def _run_program(self, run, *argv, **options):
+        if not argv[-1].endswith("/awake-until"):
+            return run(*argv, **options)
+        coordinator = self._record.node(self._record.timers.coordinator or "frontend001")
+        self._site.timers[coordinator.instance_id].files["awake-until"] = options["stdin"]
+        return None
 
     # The verbs of job.py
 

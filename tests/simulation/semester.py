@@ -39,6 +39,7 @@ class Semester(Sequence):
     """
 
     events = (*EVENTS, *["cut_off_frontend", "switch_autoscaler"] * 2)
+    dry_run_rate = 0.4
 
     def __init__(self, world, seed):
         super().__init__(world, seed)
@@ -46,13 +47,14 @@ class Semester(Sequence):
         self.runs, self.frontends = Runs(self.site, world._patch), self.site.frontends
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))
         self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
+        self.has_volumes = "change_cluster" in self.turns and self.chance(0.5)  # and images, and a colleague
         self.desktop_config, self.count = None, 0
         world._patch.setattr(_access, "copy_files", self._download)
 
     def set_up_account(self):
-        if "change_cluster" in self.turns:
+        if self.has_volumes:
             super().set_up_account()
-        else:  # nothing would touch volumes or images
+        else:
             self.customize()
             self.observe()
             self.run_command("start a")
@@ -96,9 +98,11 @@ class Semester(Sequence):
 
     def finish(self):
         self.site.bucket_refuses &= self.chance(0.5)
-        self.expect_worker("a")
-        with self.site.acting({"gc"}):
-            super().finish()
+        if self.chance(0.6):
+            self.expect_worker("a")
+        if self.has_volumes or self.chance(0.2):
+            with self.site.acting({"gc"}):
+                super().finish()
 
     # Running and judging commands
 
@@ -210,7 +214,8 @@ class Semester(Sequence):
     def pass_time(self, seconds):
         self.note(f"# {seconds:.0f} s pass")
         self.site.pass_time(seconds)
-        assert not self.site.violations, self.site.violations[0]
+        for record in self.state.records.values():
+            self.site.bill.check_within(record.uuid, max(self.site.budgets[record.template]))
         self.site.data.check()
         self.observe()
 

@@ -78,7 +78,7 @@ class Sequence:
         transcript: everything that has happened.
     """
 
-    events, crash_rate = EVENTS, 0.25
+    events, crash_rate, dry_run_rate = EVENTS, 0.25, 1
     is_reliable = True  # whether remote calls are bound to work
 
     def __init__(self, world, seed):
@@ -172,7 +172,7 @@ class Sequence:
 
     def run_command(self, command, crash=None):
         verb, name, *_ = command.split()
-        has_dry_run = verb in WITH_DRY_RUN and self.is_reliable
+        has_dry_run = verb in WITH_DRY_RUN and self.is_reliable and self.chance(self.dry_run_rate)
         step = (self.run_after_dry_run if has_dry_run else self.run)(command, crash)
         if verb in {"start", "setup", "resume"}:
             self.use_if_ready(name, step)

@@ -193,8 +193,6 @@ class Site:
                 if due <= self.now:
                     self._power_off(key, reason)
         self._advance(end)
-        for machine in self.cloud.machines.values():
-            self.bill.check_within(machine.tags.uuid, max(self.budgets[machine.tags.template]))
 
     def _list_power_offs(self):
         for key in filter(self.is_running, self.timers):
