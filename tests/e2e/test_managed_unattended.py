@@ -4,6 +4,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+import time
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from tests.support.e2e.managed import NAME, managed_cluster
 
 import elasticluster
 from elasticluster.cluster._managed import layout, reserve
+from elasticluster.engine.limits.sightings import PRECISION
 from elasticluster.engine.managed.keys import list_boot_commands
 from elasticluster.playbooks.autoscaler import installer
 
@@ -145,6 +147,34 @@ def test_paused_worker_is_resumed_instead_of_being_replaced(cluster):
     assert cluster.cloud.instances() == before
     cluster.shell("touch finish")
     assert_job_runs_and_its_worker_leaves(cluster, job)
+
+
+def test_pause_from_another_computer_during_a_scale_up_is_not_charged(cluster, tmp_path):
+    cluster.configure(hourly_cost="3600", budget="1000000")  # the cost is in node-seconds
+    cluster.ok("setup", NAME)
+    shutil.copytree(
+        cluster.home / ".elasticluster", tmp_path / ".elasticluster", ignore=lambda *_: ["storage"]
+    )
+    cluster.ok("export", NAME, "--save-keys", "--yes", "-o", f"{tmp_path}/cluster.zip")
+    cluster.ok("import", f"{tmp_path}/cluster.zip", "--yes", HOME=str(tmp_path))
+    before, began = cluster.status()["cost"]["spent"], time.time()
+
+    job = submit(cluster)
+    cluster.wait_for(cluster.count_workers)
+    cluster.ok("pause", "--yes", NAME, HOME=str(tmp_path))
+    most = before + 2 * (time.time() - began + 10)
+    time.sleep(PRECISION + 10)  # a shorter pause would be within the ledger's tolerance
+    cluster.ok("resume", NAME)
+
+    ledger, log = cluster.record.ledger, cluster.ok("logs", NAME).rpartition("setup finished")[2]
+    assert ledger.uncharged, "the pause reached the frontend's record, so the round had ended"
+    assert before - PRECISION < ledger.spent - ledger.uncharged < most
+    assert " resume finished" in log
+    assert "was lost" not in log
+    cluster.wait_for_empty_queue()
+    assert cluster.list_job_states(f"--jobs={job}") == ["COMPLETED"]
+    cluster.configure()
+    cluster.ok("setup", NAME)
 
 
 def test_managed_autoscaler_can_be_disabled_and_reenabled(cluster):
