@@ -168,6 +168,30 @@ def test_killed_shutdown_leaves_true_totals_and_an_intact_budget(site, command, 
             assert site.hours_left() == (100 - site.bill) / site.states.count(RUNNING)
 
 
+@pytest.mark.full
+@pytest.mark.parametrize("ending", ["limit", "outside", "removal"])
+@pytest.mark.parametrize("command", ["pause a -y", "resume a"])
+@pytest.mark.parametrize("step", range(20))
+def test_time_after_a_killed_pause_or_resume_is_counted_or_stated(site, command, step, ending):
+    site.start(compute_nodes=1, lifetime="9h")
+    site.wait(1)
+    if command.startswith("resume"):
+        site.ok("pause a --yes")
+        site.wait(1)
+    site.run(command, kill_after=step)
+    if ending == "removal":
+        site.run("remove-node a compute001 --yes")
+    site.wait(7 if command.startswith("resume") else 8)
+    if ending == "limit" and RUNNING in site.states:
+        site.powered_off = f"{site.now:.0f}"
+    site.set_all(STOPPED)
+    site.wait(1)
+    site.ok("resume a")
+    usage = site.usage()
+    assert usage["cost_accuracy"] == "at least" or usage["cost"] > site.bill - 0.1
+    assert usage["cost_accuracy"] == "at most" or usage["cost"] < site.bill + 0.1
+
+
 def test_frontend_that_outlives_a_failed_pause_is_not_taken_for_paused(site):
     site.start()
     site.wait(1)
@@ -193,6 +217,14 @@ def test_stop_after_a_limit_warns_about_the_history_and_counts_the_unknown_worke
     assert "will be lost" in output
     assert "at least 40.0" in output
     site.check("at least", 40)
+
+
+def test_stop_during_a_round_saves_the_history(site):
+    site.start()
+    site.grow(1)
+    site.patch.setattr(server.Server, "_lock", lambda *_: {"holder": "process 1", "autoscaler": True})
+    assert "will be lost" not in site.ok("stop a --yes")
+    assert site.count_events("Added compute001") == 1
 
 
 def test_hint_to_resume_before_stopping_saves_the_history(site):
@@ -334,6 +366,8 @@ def test_stop_and_start_outside_elasticluster_are_noticed(site):
     site.wait(1)
     site.set_all(RUNNING)
     site.wait(1)
+    site.check("at least", 6)
+    site.set_all(TERMINATED)
     site.check("at least", 6)
 
 

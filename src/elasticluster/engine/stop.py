@@ -11,7 +11,7 @@ from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.enforce import relax_budget
-from elasticluster.engine.limits.ledger import as_incomplete
+from elasticluster.engine.limits.ledger import as_incomplete, stop_counting
 from elasticluster.engine.limits.reconcile import reconcile, record_running, record_stops
 from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.managed import identity
@@ -251,8 +251,10 @@ def _pause_with_frontend(
         others = {name: instance for name, instance in instances.items() if instance not in frontend}
         failures = {**provider.pause_instances([*others.values()])} if others else {}
         _record_pause(operation, before, others, failures)
-        operation.save()
+        # Its own record must be written while it still runs.
+        operation.cluster = stop_counting(operation.cluster, [cluster.stored_on], context.wall_time())
         record_running(context, frontend)
+        operation.save()
         remote.detach()
         failures |= provider.pause_instances(frontend)
     else:
@@ -264,7 +266,6 @@ def _pause_with_frontend(
         listing = [i if i.id in failures else _as_stopped(i) for i in listing]  # a listing can lag
         record_stops(context, {item.id for item in listing} - failures.keys())
         operation.cluster = as_incomplete(reconcile(cluster, context, listing, adopt=True))
-        operation.update(node for node in before if instances[node.name] in failures)  # still metered
         operation.save()
     _record_pause(operation, before, instances, failures)
     return failures
@@ -287,6 +288,8 @@ def _record_pause(
         for name, instance in instances.items()
         if instance not in failures
     )
+    paused = (name for name, instance in instances.items() if instance not in failures)
+    operation.cluster = stop_counting(operation.cluster, paused, operation.context.wall_time())
 
 
 def _find_instances_to_pause(operation: Operation, names: Collection[str]) -> dict[str, str]:

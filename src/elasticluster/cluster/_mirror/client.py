@@ -218,7 +218,8 @@ class Mirror:
 
     def find_history_loss(self) -> HistoryLoss | None:
         """Copy the frontend's history, or return why `stop` would lose it."""
-        if not (reason := self.refresh(jobs=True)):
+        reason = self.refresh(jobs=True)
+        if not reason or (self.link and not self.unread_history):  # a round does not prevent copying
             return None
         record = self._cluster.record
         with contextlib.suppress(ElastiClusterError):

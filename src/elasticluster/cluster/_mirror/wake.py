@@ -83,7 +83,7 @@ class Wake:
     def _ask_coordinator(self, record: ClusterRecord) -> float | None:
         """Return when a limit powered the cluster off, 0 if something else did, or None if unknown."""
         node, time = record.node(record.timers.coordinator), None
-        if node and node.name in self._stopped and node.name in record.ledger.meters:
+        if node and node.name in self._stopped:
             time = read_power_off_time(record, self._context, node)
         paused_by_user = self._paused.paused and not self._paused.paused_by
         return 0 if time is None and paused_by_user else time

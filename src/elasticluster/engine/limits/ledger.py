@@ -153,24 +153,27 @@ def as_incomplete(cluster: ClusterRecord) -> ClusterRecord:
     return replace(cluster, ledger=replace(cluster.ledger, incomplete=True, uptime=uptime))
 
 
+def stop_counting(cluster: ClusterRecord, names: Iterable[str], now: float) -> ClusterRecord:
+    """Stop counting for nodes that have just stopped."""
+    ends = dict.fromkeys(get_starts(cluster).keys() & {*names}, now)
+    return mark_settled(close_meters(cluster, ends), now) if ends else cluster
+
+
 def settle(cluster: ClusterRecord, now: float) -> ClusterRecord:
-    """Stop tracking the cost and uptime of nodes that are recorded as removed, paused or never created."""
-    running = get_starts(cluster).keys()
-    starts = {name: meter.since for name, meter in cluster.ledger.meters.items()}
-    cluster = close_meters(cluster, _find_ends(cluster, starts, now))
-    cluster = stop_clocks(cluster, _find_ends(cluster, get_uptime(cluster).since, now))
-    return cluster if get_starts(cluster).keys() == running else mark_settled(cluster, now)
+    """Stop counting for nodes that have been removed, or that failed to start.
 
-
-def _find_ends(cluster: ClusterRecord, starts: Mapping[str, float], now: float) -> dict[str, float]:
+    A node that is recorded as paused may still be running, so its meter is left to the pause itself.
+    """
     ends = {}
-    for name, since in starts.items():
+    for name, since in get_starts(cluster).items():
         node = cluster.node(name)
-        if node is None or node.state in (NodeState.PAUSED, NodeState.PLANNED):
+        if node is None or node.state is NodeState.PLANNED:
             ends[name] = now
-        elif node.state is NodeState.DOWN and not node.instance_id:
+        elif (node.state is NodeState.DOWN and not node.instance_id) or (
+            node.state is NodeState.PAUSED and node.failure
+        ):
             ends[name] = since
-    return ends
+    return mark_settled(close_meters(cluster, ends), now) if ends else cluster
 
 
 def _sum_unconfirmed(cluster: ClusterRecord, after: float = 0) -> float:

@@ -52,7 +52,7 @@ def explain_power_off(
         for reason, time in _MARKER_RE.findall(context.provider.console_output(witness.id))[-1:]:
             if int(time) > booted:
                 return PowerOff(reason, min(int(time), now))
-    if coordinator.state is NodeState.PAUSED or (reported is not None and reported <= booted):
+    if coordinator.state is NodeState.PAUSED if reported is None else reported <= booted:
         return PowerOff(cluster.paused_by)
     stopped_at = min(reported or (span.off if span.off - span.seen <= PRECISION else 0), now)
     passed = [key for time, key in deadlines if time <= (stopped_at or span.off or now)]

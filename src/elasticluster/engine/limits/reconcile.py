@@ -106,11 +106,12 @@ class _Reconciler:
         self._sightings, self._powered_off = sightings, powered_off
         self._recorded = {node.instance_id for node in cluster.nodes}
         self._ids: dict[str, str] = {}
+        self._counted = cluster  # with a meter for every node that has run
 
     def update(self, cluster: ClusterRecord, adopted: Collection[str] = ()) -> ClusterRecord:
         self._ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, self._listing.values())
         cluster = self._open_missing(cluster, adopted)
-        starts = get_starts(cluster)
+        self._counted, starts = cluster, get_starts(cluster)
         nodes = [n for n in cluster.nodes if n.name in starts and (self._find(n.name) or not n.untagged)]
         for node in nodes:
             if key := self._ids[node.name]:
@@ -142,18 +143,19 @@ class _Reconciler:
         counted, settled = get_starts(cluster), get_uptime(cluster).settled
         starts, found = {}, []
         for node in cluster.nodes:
-            if node.name in counted or not (instance := self._find(node.name)):
+            key, instance = self._ids[node.name], self._find(node.name)
+            if node.name in counted or not key:
                 continue
             if is_new := node.name in adopted or not node.instance_id:
-                self._sightings.observe(instance.id, instance, 0, self._now)
-                started = self._sightings.first(instance.id).start
+                self._sightings.observe(key, instance, 0, self._now)
+                started = self._sightings.first(key).start
             else:
-                started = self._find_uncounted_start(instance, settled) if settled else 0
-            stopping = node.state is NodeState.PAUSED and instance.state is InstanceState.PENDING
-            if started or (instance.state in BILLED and not stopping):
+                started = self._find_uncounted_start(key, settled) if settled else 0
+            running = (InstanceState.RUNNING,) if node.state is NodeState.PAUSED else BILLED  # or stopping
+            if started or self._is_in(node.name, *running):
                 starts[node.name] = min(started or self._now, self._now)
             if is_new or node.name in starts:
-                found.append(replace(node, instance_id=instance.id))
+                found.append(replace(node, instance_id=key))
         if not found:
             return cluster
         if cluster.timers.coordinator in starts and self._is_in(cluster.timers.coordinator, *BILLED):
@@ -162,15 +164,18 @@ class _Reconciler:
             cluster = as_incomplete(cluster)
         return start_counting(cluster.with_nodes(*found), starts)
 
-    def _find_uncounted_start(self, instance: Instance, settled: float) -> float:
-        """Return when a node that the ledger takes for paused has run from, or 0 if it is not known to."""
-        if instance.started_at > settled + PRECISION:
+    def _find_uncounted_start(self, key: str, settled: float) -> float:
+        """Return when an instance that the ledger takes for stopped has run from, or 0 if it has not."""
+        instance, span, late = self._listing.get(key), self._sightings.last(key), settled + SHUTDOWN_SECONDS
+        if instance and instance.started_at > settled + PRECISION:
             return instance.started_at
-        span = self._sightings.last(instance.id)
-        never_stopped = instance.started_at and instance.state is InstanceState.RUNNING
-        stopped_late = instance.started_at and instance.stopped_at > settled + SHUTDOWN_SECONDS
-        unconfirmed = span.start < settled < span.seen and not 0 < span.off < settled + SHUTDOWN_SECONDS
-        return settled if never_stopped or stopped_late or unconfirmed else 0
+        if span.seen > settled and not 0 < span.off < late:  # pausing it takes a while
+            return max(span.start, settled)
+        if not (instance and instance.started_at):
+            return 0
+        reported = self._powered_off if key == self._ids.get(self._original.timers.coordinator) else 0
+        ran_on = instance.state is InstanceState.RUNNING or max(instance.stopped_at, reported or 0) > late
+        return settled if ran_on else 0
 
     def _is_known_run(self, name: str) -> bool:
         """Return whether both ends of a paused node's last run are known, as after a failed `resume`."""
@@ -192,7 +197,7 @@ class _Reconciler:
     @cached_property
     def _power_off(self) -> PowerOff:
         """Ask the coordinator's instance or, if that is gone, any other that has stopped."""
-        cluster = self._original
+        cluster = self._counted
         stopped = (node.name for node in cluster.nodes if self._is_in(node.name, InstanceState.STOPPED))
         coordinator = cluster.timers.coordinator
         witness = self._find(coordinator) or self._find(next(stopped, ""))
@@ -205,7 +210,7 @@ class _Reconciler:
         reason, paused_at = self._power_off
         stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
         if paused_at:
-            self._sightings.confirm_stop((self._ids[node.name] for node in stopped), paused_at)
+            self._sightings.confirm_stop((self._ids[n.name] for n in stopped if self._was_up(n)), paused_at)
         starts, ends, assumed = get_starts(cluster), {}, {}
         for node in nodes:
             key, since = self._ids[node.name], starts[node.name]
@@ -228,11 +233,18 @@ class _Reconciler:
         cluster = cluster.with_nodes(*(replace(node, instance_id=self._ids[node.name]) for node in stopped))
         return replace(mark_paused(cluster, stopped), paused_by=reason) if reason else cluster
 
+    def _was_up(self, node: NodeRecord) -> bool:
+        """Return whether a limit found a node running. An interrupted command may have left it paused."""
+        left_paused = node.state is NodeState.PAUSED and node.instance_id in self._recorded
+        return not left_paused or node.name == self._original.timers.coordinator
+
     def _is_explained(self, node: NodeRecord) -> bool:
         """Return whether a limit is the likely reason why a node is off."""
         cluster, (reason, time), key = self._original, self._power_off, self._ids[node.name]
         time = next((deadline for deadline, limit in list_deadlines(cluster) if limit == reason), time)
-        if not (reason and key) or self._sightings.last(key).off < time - SERVER_DELAY - PRECISION:
+        if not (reason and key and self._was_up(node)):
+            return False
+        if self._sightings.last(key).off < time - SERVER_DELAY - PRECISION:
             return False
         terminates = node.kind in cluster.elastic or node.market == "spot"  # when it powers off
         return bool(self._find(node.name) or (terminates and self._find(cluster.timers.coordinator)))
