@@ -294,8 +294,8 @@ def create_nodes(cluster: ClusterRecord, context: Context, names: Collection[str
     operation = Operation.begin(cluster, context, names)
     if cluster.name not in context.store.names():
         operation.save()
-    plan = _plan_operation(operation)
-    create_missing(operation, plan, context.store.key_pair(operation.cluster), only=names)
+    key = context.store.key_pair(operation.cluster)
+    create_missing(operation, _plan_operation(operation), key, only=names)
     operation.save()
     return operation.cluster
 
