@@ -90,14 +90,16 @@ def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -
     if deadline is None or deadline >= now + required:
         return
     cost, charged = estimate_cost(cluster, now), format_amount(sum_charged(cluster, now))
-    accuracy = cost.accuracy if charged == format_amount(cost.spent) else "about"
+    spent = format_amount(cost.spent or 0)
+    if charged != spent:  # some instances stopped at an unknown time
+        spent += f", and the budget has been charged {charged}"
     rate = f"{format_amount(cost.hourly, cost.currency)} per hour"
     problem = (
         f"would last less than {format_duration(required)} at {rate}" if deadline > now else "is exhausted"
     )
     raise LimitError(
-        f"The budget of cluster '{cluster.name}' {problem}. It has spent {accuracy} "
-        f"{charged} of {format_amount(cluster.limits.budget, cost.currency)}.",
+        f"The budget of cluster '{cluster.name}' {problem}. It has spent {cost.accuracy} "
+        f"{spent} of {format_amount(cluster.limits.budget, cost.currency)}.",
         hint=f"Raise `budget` in [cluster/{cluster.template}] (restore that template if it is missing), "
         f"then run: {suggest_start(cluster.template, cluster.name)}",
     )
