@@ -138,8 +138,8 @@ class ClusterAccess(ClusterOperations):
         Args:
             source: a local path or shell pattern, or a list of them. A string that ends in ``/`` selects a
                 directory's contents.
-            destination: a directory or a file's new name, relative to the home directory. For a pattern or
-                a list, it is always a directory.
+            destination: a directory or a file's new name, relative to the home directory. For a pattern, it
+                is always a directory.
             exclude: patterns in ``.gitignore`` syntax for the files to skip.
             node: a node's name or kind; the frontend by default.
 
@@ -147,8 +147,7 @@ class ClusterAccess(ClusterOperations):
             ElastiClusterError: the copy failed. Repeating it resumes it.
         """
         sources = [*map(_expand_user, list_paths(source))]
-        target = _choose_destination(source, destination)
-        copy_files(self, sources, target, upload=True, exclude=exclude, node=self._reach(node).name)
+        copy_files(self, sources, destination, upload=True, exclude=exclude, node=self._reach(node).name)
 
     def download(
         self,
@@ -166,7 +165,7 @@ class ClusterAccess(ClusterOperations):
         sources = list_paths(source)
         pending = {(node or "", path) for path in sources}
         self._block.failed_downloads |= pending
-        host, target = self._reach(node).name, _expand_user(_choose_destination(source, destination))
+        host, target = self._reach(node).name, _expand_user(destination)
         if copy_files(self, sources, target, upload=False, exclude=exclude, node=host) is not False:
             self._block.failed_downloads -= pending
 
@@ -261,12 +260,6 @@ class _Capture:
     @property
     def text(self) -> str:
         return self._data.decode(errors="replace")
-
-
-def _choose_destination(source: StrPath | Sequence[StrPath], destination: StrPath) -> str:
-    """Make a list's destination a directory, so that the result does not depend on the list's length."""
-    path = os.fspath(destination)
-    return path if isinstance(source, str | os.PathLike) or not path else f"{path}/"
 
 
 def _expand_user(path: StrPath) -> str:

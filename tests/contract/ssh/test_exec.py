@@ -153,8 +153,8 @@ def test_upload_and_download_round_trip(cluster, tmp_path, monkeypatch):
         cluster.download(tmp_path / "remote/b.log", tmp_path)
 
 
-def test_destination_of_a_list_is_a_directory_whatever_its_length(cluster, tmp_path):
+def test_list_of_one_file_is_renamed_unless_the_destination_ends_in_a_slash(cluster, tmp_path):
     (tmp_path / "a.csv").touch()
-    cluster.upload([tmp_path / "a.csv"], tmp_path / "remote")
-    cluster.download([tmp_path / "remote/a.csv"], tmp_path / "back")
-    assert (tmp_path / "back/a.csv").is_file()
+    cluster.upload([tmp_path / "a.csv"], f"{tmp_path}/remote/")
+    cluster.download([tmp_path / "remote/a.csv"], tmp_path / "b.csv")
+    assert (tmp_path / "b.csv").is_file()
