@@ -8,34 +8,11 @@ import sys
 import pytest
 from tests.support.e2e import custom_playbook
 from tests.support.e2e.custom_playbook import nodes, wait_for
+from tests.support.e2e.private_workers import make_workers_private
 
 pytestmark = pytest.mark.full
 
 
-CLOUD = '''
-"""Containers of which only the frontend shows the port that is published."""
-
-from dataclasses import replace
-
-from elasticluster.engine.ports import Created
-from elasticluster.providers.docker import DockerProvider
-
-
-class InnerCloud(DockerProvider):
-    delivers_host_keys = False
-    host_key_patience = 0
-
-    def create_instances(self, request):
-        created = super().create_instances(request)
-        return Created(instances=tuple(map(inner, created.instances)), failures=created.failures)
-
-    def list_instances(self, cluster=None):
-        return [inner(instance) for instance in super().list_instances(cluster)]
-
-
-def inner(instance):
-    return instance if instance.tags.kind == "frontend" else replace(instance, public_ip=None, ssh_port=22)
-'''
 PLAYBOOK = """
 - hosts: all
   gather_facts: false
@@ -58,10 +35,7 @@ def user(new_user, monkeypatch):
     """Yield a user whose cloud gives public addresses only to frontends."""
     user = new_user("inner")
     custom_playbook.write(user, PLAYBOOK, compute_nodes=2)
-    config = user.home / ".elasticluster/config"
-    config.write_text(config.read_text().replace("provider=docker", "provider=inner_cloud:InnerCloud"))
-    (user.home / "inner_cloud.py").write_text(CLOUD)
-    monkeypatch.setenv("PYTHONPATH", str(user.home))
+    make_workers_private(user, monkeypatch)
     yield user
     user.ok("stop", "--yes", "slurm")
 

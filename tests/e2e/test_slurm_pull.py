@@ -8,6 +8,7 @@ from tests.support.e2e import slurm_template
 from tests.support.e2e.custom_playbook import nodes
 from tests.support.e2e.images import slurm_image
 from tests.support.e2e.nodes import container
+from tests.support.e2e.private_workers import make_workers_private
 from tests.support.e2e.pull import is_running_ansible, list_changes, list_self_configured
 
 pytestmark = [pytest.mark.e2e, pytest.mark.integration]
@@ -21,7 +22,7 @@ global_var_common_login_tools=no
 
 
 @pytest.fixture
-def cluster(new_user, engine):
+def cluster(new_user, engine, monkeypatch):  # which must outlast the cluster
     user = new_user("pull")
     image = slurm_image(engine.api)
 
@@ -38,16 +39,24 @@ def name_workers(first, last):
     return [f"compute{number:03d}" for number in range(first, last + 1)]
 
 
-@pytest.mark.parametrize("workers", [2, pytest.param(21, marks=pytest.mark.full)])
-def test_setup_in_push_mode_changes_nothing_after_setup_in_pull_mode(cluster, engine, workers):
-    cluster.choose("pull", workers)
+@pytest.mark.parametrize(("workers", "gateway"), [(2, True), pytest.param(21, False, marks=pytest.mark.full)])
+def test_setup_in_push_mode_changes_nothing_after_setup_in_pull_mode(
+    cluster, engine, monkeypatch, workers, gateway
+):
+    def choose(mode):
+        cluster.choose(mode, workers)
+        if gateway:
+            make_workers_private(cluster, monkeypatch)
+
+    choose("pull")
     assert cluster.ok("start", "slurm", timeout=2400).endswith("Your cluster `slurm` is ready!\n")
     assert list_self_configured(engine, cluster) == name_workers(2, workers)
     assert sorted(cluster.ssh(f"srun --nodes={workers} hostname").split()) == name_workers(1, workers)
     assert "compute002" in list_changes(cluster)
     assert container(engine, cluster, "compute002").exec_run("ls -A /run/elasticluster-pull").output == b""
+    assert (nodes(cluster)["compute002"]["public_ip"] is None) is gateway
 
-    cluster.choose("push", workers)
+    choose("push")
     cluster.ok("setup", "slurm", timeout=1200)
     assert list_changes(cluster) == {}
 
