@@ -126,7 +126,7 @@ def check_removal_does_not_wait_for_dead_nodes(user, engine, cluster):
 
 def check_node_is_kept_if_its_flush_fails(cluster):
     cluster.exec(f"sudo sed -i.saved '1a broken(' {FLUSH}", node="compute001")
-    with pytest.raises(ClusterError, match="compute001 was kept: .*SyntaxError"):
+    with pytest.raises(ClusterError, match=r"compute001 was kept: .*SyntaxError"):
         cluster.resize(compute=0)
     cluster.exec(f"sudo mv {FLUSH}.saved {FLUSH}", node="compute001")
 

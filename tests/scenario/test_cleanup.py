@@ -461,3 +461,51 @@ def test_worker_is_kept_while_it_has_results_in_scratch_space(world, scratch):
     scratch.clear()
     scaler.autoscaler.run_once()
     assert not list_workers(world)
+
+
+def test_worker_with_files_in_scratch_space_is_kept_until_a_detached_run_has_finished(world, scratch):
+    scaler = Scaler(world)
+    world._patch.setattr(Autoscaler, "step", lambda _: True)
+    attach = world.run("run --on a job.sh --detach").find_command("run --attach")
+    with pytest.raises(ClusterError, match="compute001 was kept"):
+        scaler.autoscaler.run_once()
+    assert world.run(attach).code == 7  # no job ran there after all
+    scaler.autoscaler.run_once()
+    assert not list_workers(world)
+
+
+# after the check
+
+
+@pytest.mark.full
+def test_idle_limit_applies_again_if_a_job_left_nothing_in_scratch_space(world, scratch):
+    scratch.clear()
+    set_scheduler(world, jobs=[IN_SCRATCH])
+    world._patch.setattr("elasticluster.cluster._cleanup.resume_idle_detection", resume := Mock())
+    assert world.run("run a job.sh --keep").code == 7
+    assert (resume.call_count, get_record(world).limits.pause_when_idle) == (1, 1800)
+
+
+@pytest.mark.full
+def test_unreachable_worker_is_not_assumed_to_hold_a_download_from_the_home_directory(world, scratch):
+    with pytest.warns(ClusterKeptWarning), elasticluster.start("a") as cluster:
+        world._patch.setattr("elasticluster.engine.removal.unsaved.find_in_scratch", Mock(side_effect=RESET))
+        fail_download(world, cluster, "typo.csv")
+    assert list_states(world) == PAUSED
+
+
+@pytest.mark.full
+def test_resume_clears_the_uploads_that_have_finished(world, uploads):
+    world.ok("start a")
+    uploads["compute001"] = [REFUSED]
+    world.ok("pause --yes a")
+    uploads.clear()
+    world.ok("resume a")
+    assert not any(node.pending_uploads for node in get_record(world).nodes)
+
+
+@pytest.mark.full
+def test_run_fails_for_refused_uploads_even_if_other_jobs_keep_its_cluster(world, uploads):
+    set_scheduler(world, directories=["/elsewhere"])
+    uploads["compute001"] = [REFUSED]
+    assert (world.run("run a job.sh").code, list_states(world)) == (255, RUNNING)

@@ -17,10 +17,12 @@ from elasticluster.engine.inspection.systems import BATCH
 from elasticluster.engine.limits.checks import describe_unsafe_power_off, is_lost_at_power_off
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.enforce import arm_timers
+from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.removal.unsaved import Unsaved, check_nodes, describe_cost, store_findings
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.engine.storage.checks import describe_scratch_loss
+from elasticluster.engine.storage.scratch import list_scratch_mounts
 from elasticluster.engine.storage.uploads import UPLOAD_SECONDS
 from elasticluster.engine.wait import SystemClock, wait_until
 from elasticluster.exceptions import ElastiClusterError, LimitError, ReadinessError
@@ -121,8 +123,11 @@ def find_unfinished_jobs(cluster: ClusterOperations) -> Jobs:
 def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> list[str]:
     """Pause a cluster if that loses nothing, and return the sentences that follow its list of losses."""
     record, provider = cluster.record, cluster.cloud_provider
-    cost = f"Cost of running it: {describe_cost(record, record.nodes)}."
-    paused = f"Its disks may still be billed. {cost}"
+    amount = describe_cost(record, record.nodes)
+    cost, paused = (
+        f"Cost of running it: {amount}.",
+        f"Its disks may still be billed. Cost once resumed: {amount}.",
+    )
     if is_paused(record):
         return [paused]
     pause = pause and (losses.jobs.may_end or not losses.jobs.description)  # the losses explain that
@@ -143,6 +148,8 @@ def guard_against_limits(cluster: ClusterOperations, losses: Losses) -> list[str
     """Suspend the default idle limit if powering off would lose data, and return sentences about that."""
     record, lines = cluster.record, []
     if not _find_endangered(cluster, losses):
+        if record.limits.default_idle and list_scratch_mounts(record) and len(record.runs) <= 1:
+            resume_idle_detection(Operation(record, cluster._context()))  # the run's watcher may have held it
         return []
     if record.limits.default_idle:
         record = replace(record, limits=replace(record.limits, pause_when_idle=None, default_idle=False))

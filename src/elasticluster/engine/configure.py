@@ -10,6 +10,7 @@ from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Context, Operation, require_provider
 from elasticluster.engine.ports import SetupJob
+from elasticluster.engine.removal.unsaved import refresh_findings
 from elasticluster.engine.storage.checks import get_local_disks
 from elasticluster.engine.volumes.attach import attach_volumes
 from elasticluster.exceptions import ElastiClusterError
@@ -71,6 +72,8 @@ def configure(
     remain in the cluster's services while the `joining` nodes are added.
     """
     try:
+        if not joining:
+            refresh_findings(operation)
         report = _run_setup(operation, options, joining, recovered)
     except ElastiClusterError:
         resume_idle_detection(operation)

@@ -153,7 +153,9 @@ def remove_nodes(
         operation.remove(errors)
         errors = {}
     write_known_hosts(operation)
-    _raise_failures(operation.cluster if kept else cluster, failures, errors, kept)
+    stopped = {instance.id for instance in instances if instance.state is InstanceState.STOPPED}
+    paused = (replace(n, state=NodeState.PAUSED) for n in operation.cluster.nodes if n.instance_id in stopped)
+    _raise_failures(operation.cluster.with_nodes(*paused) if kept else cluster, failures, errors, kept)
     return operation.cluster
 
 

@@ -75,9 +75,9 @@ class RunResult:
         exit_code: that of the script, or of an array's first failed task; 255 if there is none.
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
-        warnings: messages about jobs that ran outside the working directory, and about follow-on jobs that
-            failed or cannot start, and uploads that a bucket refuses. If there are any, a cluster that the
-            run created is not destroyed.
+        warnings: one message for each job that ran outside the working directory, each follow-on job that
+            failed or cannot start, and each node whose uploads a bucket refuses. If there are any, a cluster
+            that the run created is not destroyed.
     """
 
     exit_code: int
@@ -526,7 +526,7 @@ class Run:
                 self._save(phase="stop")
                 return
             lines = self._keep(losses) if ends else guard_against_limits(cluster, losses)
-            if ends and (not losses.jobs.is_known or (losses.uploads and not losses.jobs.description)):
+            if ends and (losses.uploads or not losses.jobs.is_known):
                 raise ClusterError(" ".join(lines))
             store_run(cluster, record, delete=True)
         self._finished = True

@@ -18,8 +18,9 @@ from elasticluster.engine.limits.sightings import FILE, Sightings
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.storage.checks import erases_scratch
-from elasticluster.engine.storage.scratch import find_in_scratch, get_scratch
+from elasticluster.engine.storage.scratch import find_in_scratch, get_scratch, is_below, list_scratch_mounts
 from elasticluster.engine.storage.uploads import (
+    BRIEF_SECONDS,
     MAX_PARALLEL,
     UPLOAD_SECONDS,
     Uploads,
@@ -53,6 +54,7 @@ class Unsaved:
 
     def __str__(self) -> str:
         results = f"results in scratch space ({printable(format_names(self.paths))})"
+        results = results if self.confirmed else f"possibly {results}"
         return "; ".join(filter(None, (self.uploads, results if self.paths else "")))
 
 
@@ -73,6 +75,7 @@ def check_nodes(
     *,
     wait: float = UPLOAD_SECONDS,
     paths: Sequence[str] = (),
+    quiet: bool = False,
 ) -> dict[str, Unsaved]:
     """Return the named nodes that hold unsaved data, or that may hold some and cannot be asked.
 
@@ -80,12 +83,13 @@ def check_nodes(
         listing: the cluster's instances, or None to rely on the record.
         wait: seconds to wait for uploads. With 0, for nodes that stay in use, only refused uploads count.
         paths: results that have not been fetched, besides those that are stored with the nodes.
+        quiet: as for :func:`.flush_nodes`.
     """
     cluster = operation.cluster
     if cluster.bake or not cluster.node_storage:
         return {}
     running, stopped = _locate(cluster, names, listing)
-    uploads = flush_nodes(operation, running, wait)
+    uploads = flush_nodes(operation, running, wait, quiet=quiet)
 
     def check(node: NodeRecord) -> Unsaved:
         if not node.address:  # without a listing, that means that its instance is gone
@@ -110,6 +114,20 @@ def store_findings(operation: Operation, names: Collection[str], findings: Mappi
     )
 
 
+def refresh_findings(operation: Operation) -> None:
+    """Check the usable nodes that have stored findings again, since a resume may have resolved them."""
+    names = [node.name for node in operation.cluster.nodes if node.usable and get_unsaved(node)]
+    store_findings(operation, names, check_nodes(operation, names, None, wait=0))
+
+
+def list_run_patterns(cluster: ClusterRecord) -> list[str]:
+    """Return the paths that stand for whatever an unfinished run has left in scratch space.
+
+    Only the run's client finds out where its jobs ran. A later check therefore does not inherit these paths.
+    """
+    return [f"{mount}/*" for mount in list_scratch_mounts(cluster)]
+
+
 def select_kept(
     operation: Operation,
     names: Collection[str],
@@ -125,7 +143,9 @@ def select_kept(
         dead: the nodes to keep only if they answer, or a broken node could never be removed.
         discard: keep none.
     """
-    findings = check_nodes(operation, names, listing, wait=wait)
+    has_run = any(run.phase == "job" for run in operation.cluster.runs)
+    paths = list_run_patterns(operation.cluster) if has_run else []
+    findings = check_nodes(operation, names, listing, wait=wait, paths=paths)
     kept = {name: unsaved for name, unsaved in findings.items() if unsaved.confirmed or name not in dead}
     kept = {} if discard else kept
     for name in findings.keys() - kept:
@@ -138,7 +158,10 @@ def report_shutdown(operation: Operation, names: Collection[str], *, pausing: bo
     """Flush nodes that are destroyed or paused in any case, and warn about the data that this affects."""
     cluster = operation.cluster
     names = [node.name for node in cluster.nodes if node.name in names and node.staying]
-    findings = check_nodes(operation, names, None)
+    has_waited = pausing and any(node.pending_uploads for node in cluster.nodes if node.name in names)
+    findings = check_nodes(
+        operation, names, None, wait=BRIEF_SECONDS if has_waited else UPLOAD_SECONDS, quiet=True
+    )
     erases = not pausing or erases_scratch(operation.context.provider)
     outcome = "Uploads continue after `resume`." if pausing else "These changes are lost."
     warnings = defaultdict(list)
@@ -146,7 +169,7 @@ def report_shutdown(operation: Operation, names: Collection[str], *, pausing: bo
         if unsaved.uploads:
             warnings[f"{unsaved.uploads}. {outcome}"].append(name)
         if unsaved.paths and erases:
-            warnings[f"{Unsaved(paths=unsaved.paths)}. They are lost."].append(name)
+            warnings[f"{replace(unsaved, uploads='')}. They are lost."].append(name)
             findings[name] = replace(unsaved, paths=())
     for text, nodes in warnings.items():
         operation.warn(f"{format_names(nodes)}: {text}")
@@ -197,7 +220,9 @@ def format_kept_hint(cluster: ClusterRecord, names: Collection[str], *, retried:
     if any(node.state is NodeState.PAUSED for node in nodes):
         lines.append(f"To continue the uploads: {CommandLine('resume', cluster.name)}")
     steps = ["the uploads have finished"] if any(node.pending_uploads for node in nodes) else []
-    steps += ["you have moved the results"] if any(node.unsaved_paths for node in nodes) else []
+    paths, patterns = {path for node in nodes for path in node.unsaved_paths}, {*list_run_patterns(cluster)}
+    steps += ["`run` has fetched its results"] if paths & patterns else []
+    steps += ["you have moved the results"] if paths - patterns else []
     ending = "the autoscaler finishes the removal." if retried else f"run: {CommandLine(*remove)}"
     lines.append(f"When {' and '.join(steps) or 'the data is safe'}, {ending}")
     lines.append(f"To permanently delete that data instead: {CommandLine(*remove, '--discard-data')}")
@@ -239,11 +264,13 @@ def _describe_uploads(cluster: ClusterRecord, node: NodeRecord, uploads: Uploads
 
 def _find_results(operation: Operation, node: NodeRecord, new: Sequence[str]) -> tuple[tuple[str, ...], bool]:
     """Return the paths that lead to the node's scratch space, and whether the node has answered."""
-    paths = (*dict.fromkeys((*node.unsaved_paths, *new)),) if get_scratch(operation.cluster, node) else ()
+    mount, patterns = get_scratch(operation.cluster, node), list_run_patterns(operation.cluster)
+    stored = [path for path in node.unsaved_paths if path not in patterns]
+    paths = (*dict.fromkeys((*stored, *new)),) if mount else ()
     try:
         return paths and find_in_scratch(operation.cluster, operation.context, node, paths), True
     except (KeypairError, ReadinessError):
-        return paths, False
+        return tuple(path for path in paths if path in stored or is_below(path, mount)), False
 
 
 def _check_stopped(cluster: ClusterRecord, node: NodeRecord) -> Unsaved:

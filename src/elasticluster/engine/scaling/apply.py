@@ -15,12 +15,13 @@ from elasticluster.engine.evidence import record_failures, record_losses
 from elasticluster.engine.limits.checks import is_lost_at_power_off
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Context, Operation
-from elasticluster.engine.removal.unsaved import format_kept_hint, get_unsaved, select_kept
+from elasticluster.engine.removal.unsaved import format_kept_hint, get_unsaved, list_run_patterns, select_kept
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
 from elasticluster.engine.scaling.health import filter_above_floor
 from elasticluster.engine.scaling.kinds import get_history, with_history
 from elasticluster.engine.scaling.observe import Round, plan_round
 from elasticluster.engine.scaling.planner import Growth, ScalePlan, plan_batch
+from elasticluster.engine.storage.uploads import BRIEF_SECONDS
 from elasticluster.exceptions import (
     CapacityError,
     ClusterError,
@@ -32,7 +33,6 @@ from elasticluster.exceptions import (
 from elasticluster.model import SET_UP, ClusterRecord, Layer, NodeState
 
 _HEARTBEAT_INTERVAL = 60  # seconds
-_UPLOAD_WAIT = 30  # seconds; queued jobs wait meanwhile, and the next round asks again
 
 
 def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> list[ElastiClusterError]:
@@ -156,14 +156,18 @@ class _Executor:
         leaving = [node.name for node in operation.cluster.nodes if node.state is NodeState.LEAVING]
         dead = [*planned.plan.dead, *leaving]
         known = [name for name in names if get_unsaved(operation.node(name))]
-        kept = select_kept(operation, names, planned.instances, dead=dead, wait=_UPLOAD_WAIT)
+        kept = select_kept(operation, names, planned.instances, dead=dead, wait=BRIEF_SECONDS)
         if new := [name for name in kept if name not in known]:  # later rounds list them as problems
             lines = "".join(f"\n  {name} was kept: {kept[name]}" for name in new)
             hint = format_kept_hint(operation.cluster, new, retried=True)
             message = f"Could not remove some nodes from cluster '{self._name}':{lines}"
             self.errors.append(ClusterError(message, hint=hint))
-        provider = self._context.provider
-        endangered = (is_lost_at_power_off(provider, operation.node(name).spec, kept[name]) for name in kept)
+        # A run's watcher suspends the limit for its own jobs, so temporary files alone must not.
+        provider, patterns = self._context.provider, list_run_patterns(operation.cluster)
+        certain = [name for name in kept if kept[name].uploads or {*kept[name].paths} - {*patterns}]
+        endangered = (
+            is_lost_at_power_off(provider, operation.node(name).spec, kept[name]) for name in certain
+        )
         if operation.cluster.limits.default_idle and any(endangered):
             resume_idle_detection(operation)  # restarts the idle time, so each round suspends the limit
         return [name for name in names if name not in kept]

@@ -23,6 +23,9 @@ _FLUSH = (
 UPLOAD_SECONDS = 1800
 """The longest wait for a node's uploads."""
 
+BRIEF_SECONDS = 30
+"""The wait if the node keeps its uploads and is asked again later."""
+
 MAX_PARALLEL = 8
 """Logins at a time. sshd on a gateway drops those beyond ten."""
 
@@ -50,22 +53,28 @@ def has_writable_bucket(cluster: ClusterRecord, node: NodeRecord) -> bool:
     return any(bucket.access == "rw" for bucket in cluster.node_storage.get(node.kind, NodeStorage()).buckets)
 
 
-def flush_nodes(operation: Operation, candidates: Sequence[NodeRecord], seconds: float) -> dict[str, Uploads]:
+def flush_nodes(
+    operation: Operation, candidates: Sequence[NodeRecord], seconds: float, *, quiet: bool = False
+) -> dict[str, Uploads]:
     """Wait up to `seconds` for running nodes to upload their files. With 0, their mounts are not disturbed.
 
-    Nodes are polled in short rounds, so that neither an idle connection nor Ctrl-C is a problem.
+    Nodes are polled in short rounds, so that neither an idle connection nor Ctrl-C is a problem. If `quiet`,
+    the wait is announced only if it takes several rounds.
     """
     cluster, clock = operation.cluster, operation.context.clock
     # A busy mount outlives the edit that removes it, so ask the nodes of every kind that has an entry.
     kinds = () if cluster.bake else cluster.node_storage
     waiting = [node for node in candidates if node.kind in kinds and node.host_keys and node.address]
     writers = [node.name for node in waiting if has_writable_bucket(cluster, node)]
-    if writers and seconds >= UPLOAD_SECONDS:
-        operation.note(f"Waiting for pending uploads on {format_names(writers)}.")
+    writers = writers if seconds >= UPLOAD_SECONDS else []
     deadline = clock.now() + seconds
     flushes = {node.name: _Flush(operation, node, may_restart=seconds > 0) for node in waiting}
     active = [*flushes.values()]
     while active:
+        if writers and not quiet:
+            operation.note(f"Waiting for pending uploads on {format_names(writers)}.")
+            writers = []
+        quiet = False
         run_all(_Flush.poll, active, MAX_PARALLEL)
         active = [
             flush for flush in active if flush.may_retry or (flush.may_finish and clock.now() < deadline)
