@@ -32,7 +32,7 @@ PasswordAuthentication no
 PermitRootLogin prohibit-password
 MaxStartups {startups}
 # The default post-quantum exchange takes several times as much CPU.
-KexAlgorithms curve25519-sha256
+KexAlgorithms curve25519-sha256@libssh.org
 Subsystem sftp internal-sftp
 # Skip the developer's shell startup files, which can be slow.
 SetEnv HOME={directory}
