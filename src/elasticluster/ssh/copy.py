@@ -34,7 +34,6 @@ from elasticluster.ssh.exclusions import (
     format_failures,
     report_changes,
     report_omissions,
-    report_paths,
 )
 
 _Transfer: TypeAlias = Callable[[IO[bytes]], object]
@@ -108,10 +107,9 @@ class Copier:
         remaining = {*(entry.path for entry in listing.entries), *changing}
         vanished = [path for path, reason in skipped.items() if not (reason or path in remaining)]
         report_changes(vanished, changing, self._listener)
-        text = "These paths cannot be searched, so any files behind them were not copied"
-        report_paths(Warned, text, omissions.inaccessible, self._listener)
         failed = {f"{base}/{path}": skipped[path] for path, base in pending.items() if skipped.get(path)}
-        if failures := {**omissions.unreadable, **failed}:
+        unsearched = dict.fromkeys(omissions.inaccessible, "files behind it may be missing")
+        if failures := {**omissions.unreadable, **unsearched, **failed}:
             raise _create_error(
                 f"The copy is incomplete. Cannot read {format_failures(failures)}",
                 self._get_exit_code(),
@@ -121,7 +119,7 @@ class Copier:
             has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
             text = "All files are up to date." if has_files else "There are no files to copy."
             self._listener(Notice(text))
-        return not (changing or omissions.inaccessible)
+        return not changing
 
     def _list_local(
         self, sources: Sequence[str], rules: Sequence[Rule], ignore_files: IgnoreFiles, *, missing_ok: bool

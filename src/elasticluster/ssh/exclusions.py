@@ -92,7 +92,7 @@ def report_omissions(omissions: Omissions, listener: Listener) -> None:
         (Notice, "Excluded", omissions.excluded),
         (Warned, "Sockets, named pipes and devices are not copied", omissions.special),
         (Warned, "These links point to files that are missing or not copied", omissions.broken_links),
-        (Warned, "A source is an existing name, not a pattern, so it does not match", omissions.shadowed),
+        (Warned, "A source was taken literally, so these matches were not copied", omissions.shadowed),
     ):
         report_paths(event, text, names, listener)
 

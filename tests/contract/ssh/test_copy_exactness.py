@@ -147,13 +147,36 @@ def test_unreadable_files_fail_the_copy_after_the_others_have_arrived(copy):
 @over("download stream")
 @pytest.mark.full
 @pytest.mark.parametrize(("source", "offender"), [("o/**/*.csv", "o/private"), ("o/a/", "link")])
-def test_pattern_or_link_that_reaches_an_unreadable_directory_makes_the_copy_inexact(copy, source, offender):
+def test_pattern_or_link_that_reaches_an_unreadable_directory_fails_the_copy(copy, source, offender):
     create("o/a/x.csv", "o/private/y.csv")
     Path("o/a/link").symlink_to("../private/y.csv")
     Path("o/private").chmod(0)
-    assert copy(source, "got") is False
+    with pytest.raises(ClusterError, match=offender):
+        copy(source, "got")
     assert Path("got/x.csv").exists()
-    assert offender in copy.read(Warned).splitlines()[-1]
+
+
+@over("download stream")
+@pytest.mark.parametrize("source", ["out/**", "out/**/*"])
+def test_double_star_that_matches_directories_copies_each_file_once(copy, source):
+    create("out/a/r.txt", "out/b/r.txt", "out/top")
+    copy(source, "got")
+    assert list_files("got") == {"a/r.txt", "b/r.txt", "top"}
+
+
+@over("download stream")
+def test_pattern_does_not_search_an_excluded_directory(copy):
+    create("o/x.csv", "o/venv/lib/y.csv")
+    copy("o/**/*.csv", "got", exclude=["venv/"])
+    assert list_files("got") == {"x.csv"}
+
+
+@over("download stream")
+def test_braces_brackets_and_a_tilde_are_literal_in_a_destination(copy):
+    create("r.txt", "got/run1/other")
+    for destination in ("got/{'a': 1, 'b': 2}/r.txt", "got/run[1]/r.txt", "~draft.txt"):
+        copy("r.txt", destination)
+        assert Path(destination).is_file()
 
 
 @over("upload stream")

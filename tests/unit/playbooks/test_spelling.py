@@ -63,7 +63,6 @@ def test_destination_expands_variables_and_escapes(typed, path):
         "~no-such-user/x",
         "~+",
         "*",
-        "{a,b}",
         "r?/x",
     ],
 )

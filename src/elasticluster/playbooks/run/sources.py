@@ -4,9 +4,11 @@
 from __future__ import annotations
 
 import errno
+import functools
 import os
+import re
 import stat
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -33,7 +35,7 @@ def list_sources(
 ) -> Listing:
     """Expand and list the sources. Problems below them, or with a wildcard's match, become omissions."""
     is_alone = len(sources) == 1 and not expander.is_pattern(sources[0])
-    paths = {path: is_match for source in sources for path, is_match in expander.expand(source)}
+    paths = dict(item for source in sources for item in _expand(source, selection, expander))
     trees = []
     for path, is_match in paths.items():
         try:
@@ -49,6 +51,25 @@ def list_sources(
         path for source in sources for path in expander.find_shadowed(source) if path not in paths
     )
     return Listing(merge(trees), omissions, is_alone and all(Path(path).is_file() for path in paths))
+
+
+def _expand(source: str, selection: Selection, expander: Expander) -> Iterator[tuple[str, bool]]:
+    """Yield a source's paths, except those in an excluded directory or in one that is copied anyway."""
+    if expander.is_pattern(source):
+        source = re.sub(r"(^|/)\*\*$", r"\1*", source)  # a copy is recursive
+    found, start = dict(expander.expand(source)), Path(expander.find_start(source))
+    matches = {Path(path) for path, is_match in found.items() if is_match}
+
+    @functools.cache
+    def is_skipped(directory: Path) -> bool:
+        if directory == start or start not in directory.parents:
+            return False
+        is_covered = directory in matches or is_skipped(directory.parent)
+        return is_covered or selection.excludes(Path(directory.name), directory.absolute())
+
+    for path, is_match in found.items():
+        if not (is_match and is_skipped(Path(path).parent)):
+            yield path, is_match
 
 
 def merge(trees: Iterable[tuple[str, Sequence[Entry]]]) -> dict[Entry, str]:

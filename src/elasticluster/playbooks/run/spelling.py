@@ -53,13 +53,16 @@ class Expander:
         return []
 
     def expand_destination(self, text: str) -> str:
-        """Return the one path that `text` names. Brackets and ``?`` are literal if they match nothing."""
+        """Return the one path that `text` names. Brackets, braces and an unmatched ``?`` are literal."""
         head, pattern = self._resolve("", text, literal=True)
-        parts = pattern.split("/")
-        has_star = any(token[0][0] == "*" for token in _TOKEN_RE.finditer(pattern))
-        if pattern and (has_star or _split_braces(pattern) or any(self._glob(head, parts[:1]))):
+        parts, wildcards = pattern.split("/"), {token[0][0] for token in _TOKEN_RE.finditer(pattern)}
+        if "*" in wildcards or ("?" in wildcards and any(self._glob(head, parts[:1]))):
             raise SpellingError(f"The destination {text} is a pattern; expected one path.")
         return head + "/".join(map(self._substitute, parts))
+
+    def find_start(self, text: str) -> str:
+        """Return the directory in which a pattern's search starts."""
+        return self._resolve("", text, literal=True)[0]
 
     def _expand(self, head: str, pattern: str) -> Iterator[tuple[str, bool]]:
         if not pattern:
@@ -84,7 +87,8 @@ class Expander:
                 braces = _split_braces(text)
                 if _has_wildcard(name) or (braces and len(braces[0]) < len(name)):
                     break
-                name = _find_home(name) if name[0] == "~" and not head else self._substitute(name)
+                is_home = name[0] == "~" and not head
+                name = _find_home(name, required=bool(slash)) if is_home else self._substitute(name)
             head, text = head + name + slash, rest
         return head, text
 
@@ -162,8 +166,9 @@ def _has_wildcard(text: str) -> bool:
     return any(token["wildcard"] for token in _TOKEN_RE.finditer(text))
 
 
-def _find_home(name: str) -> str:
-    if (home := os.path.expanduser(name)) == name:
+def _find_home(name: str, *, required: bool) -> str:
+    """Expand ``~user``. Unless a directory is `required`, an unknown user is a name such as ``~draft``."""
+    if (home := os.path.expanduser(name)) == name and (required or name in ("~+", "~-")):
         raise SpellingError(f"Cannot expand {name}: there is no such user.")
     return home
 
