@@ -40,7 +40,7 @@ def check_key_line(line: str) -> None:
     if check_key_blob(blob) != key_type or base64.b64encode(blob).decode() != encoded:
         raise ValueError(_DAMAGED)
     if key_type == "ssh-dss" or "-cert-v01@" in key_type:
-        raise ValueError("sshd accepts no DSA key or certificate here; use an ed25519, RSA or ECDSA key")
+        raise ValueError("DSA keys and certificates are not supported; use an ed25519, RSA or ECDSA key")
     if re.search(rf"{_TYPE}\s+AAAA", comment):
         raise ValueError("expected one key; write several as a list: [KEY, KEY]")
 

@@ -54,7 +54,13 @@ def _get_field(name: str) -> str:
 
 
 def _build_access_key(settings: Iterable[tuple[str, str]]) -> BucketKey:
-    pairs = [(field, value.strip()) for name, value in settings if value and (field := _get_field(name))]
+    settings = [(name, value) for name, value in settings if value and _get_field(name)]
+    standard = {_get_field(name) for name, _ in settings if name.lower().startswith("aws_")}
+    pairs = [
+        (_get_field(name), value.strip())
+        for name, value in settings
+        if name.lower().startswith("aws_") or _get_field(name) not in standard
+    ]
     fields = dict(pairs)
     if len(fields) < len(pairs):
         raise ValueError("holds several keys; expected only the one for the buckets")

@@ -75,6 +75,8 @@ def _parse_path(text: str) -> str:
     name, *parts = path.split("/")
     if not _NAME_RE.fullmatch(name):
         raise ValueError(f"invalid bucket name {quote(name)}: expected letters, digits, '.', '_' and '-'")
+    if re.search(r"\s(s3|gs):", path):
+        raise ValueError(f"bucket {quote(name)} has no mount point, or no comma before the next bucket")
     if match := _UNUSABLE_RE.search(path):
         raise ValueError(f"the prefix in bucket {quote(name)} cannot contain U+{ord(match[0]):04X}")
     if text != text.rstrip():
