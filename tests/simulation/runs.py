@@ -167,8 +167,7 @@ class Runs:
             site.data.write(UPLOAD, worker)
         elif script.behavior == "submit_job_in_scratch" and storage and storage.scratch:
             self._trees[server.root].append({**follow_on, "directory": f"{storage.scratch}/x"})
-            if not self._record.elastic:  # an elastic worker's local files are deleted with it
-                site.data.write(SCRATCH, worker)
+            site.data.write(SCRATCH, worker)
         elif script.behavior == "cancel_own_job":
             self._trees[server.root].append(
                 {**follow_on, "error": "Slurm reports CANCELLED", "cancelled_at": job["ended"]}

@@ -442,6 +442,9 @@ class Semester(Sequence):
         self.end_faults()
         for name in self.list_temporary_clusters():
             assert not is_clean, "a successful run keeps its cluster"
+            for _ in range(2):
+                self.pass_time(400)
+                self.run_round(name)
             self.pass_time(self.random.uniform(0, 3) * HOUR)
             if self.state.records[name].runs:
                 self.run(f"run --attach {name}")

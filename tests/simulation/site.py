@@ -4,6 +4,7 @@ Every change of an instance's state is passed on to the models of the bill and o
 """
 
 import contextlib
+import json
 import math
 import time
 from collections import defaultdict
@@ -11,7 +12,7 @@ from dataclasses import replace
 
 from tests.simulation import nodes as simulated_nodes
 from tests.simulation.bill import Bill
-from tests.simulation.data import ACCIDENT, DEFAULT_LIMIT, JOB, UPLOAD, USER_LIMIT, Data
+from tests.simulation.data import ACCIDENT, DEFAULT_LIMIT, JOB, SCRATCH, UPLOAD, USER_LIMIT, Data
 from tests.simulation.faults import Faults
 from tests.simulation.frontends import Frontends, ManagedProvider, _Channel
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
@@ -30,6 +31,7 @@ from elasticluster.ssh.probe import ParamikoProber
 
 PRICES = {"small": 1.0, "large": 3.0}
 RUNNING, STOPPED, TERMINATED = InstanceState.RUNNING, InstanceState.STOPPED, InstanceState.TERMINATED
+SCRATCH_MOUNT = "/scratch"
 BUCKETS = "/usr/local/libexec/elasticluster-storage/buckets"
 REFUSAL = "failed '/results/out' not uploaded: bucket s3:results denied writing"
 ROUND = frozenset({"autoscale", "frontend"})
@@ -49,7 +51,7 @@ class SiteProvider(ManagedProvider):
         return Price(hourly=PRICES[spec.flavor], currency="USD", source="the price list")
 
     def console_output(self, instance_id):
-        return self.site.consoles.get(instance_id, "")
+        return self.site.consoles.get(instance_id, "login:" * self.site.keeps_consoles)
 
 
 class Site:
@@ -284,12 +286,18 @@ class Site:
             return self.call("node flush", lambda: self._flush(key), ReadinessError)
         if any("elasticluster-limits" in word for word in words):
             return self.call("node limits", lambda: self._update_timer(key, words), ReadinessError)
+        if SCRATCH_MOUNT in words:
+            return self.call("node command", lambda: self._find_in_scratch(key, words), ReadinessError)
         return self.call("node command", lambda: self.nodes.output(target, command, seconds), ReadinessError)
 
     def _flush(self, key):
         if not self.bucket_refuses:
             self.data.secure(UPLOAD, key)
         return REFUSAL if self.data.find(UPLOAD, key) else ""
+
+    def _find_in_scratch(self, key, words):
+        paths = words[words.index(SCRATCH_MOUNT) + 1 :] if self.data.find(SCRATCH, key) else ()
+        return json.dumps({"paths": [path for path in paths if path.startswith(SCRATCH_MOUNT)]})
 
     def _update_timer(self, key, words):
         if "install.sh" in words:
