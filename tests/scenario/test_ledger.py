@@ -468,3 +468,22 @@ def test_unwritable_history_is_reported(site):
         assert site.ok("resize a --add 1:compute --yes").count("Cannot write the history") == 1
     site.grow(3)
     assert site.count_events("could not be written for a while") == 1
+
+
+def test_cluster_stopped_in_the_cloud_console_does_not_use_up_its_budget(site):
+    site.start_fixed(budget=30)
+    site.wait(1)
+    site.set_all(STOPPED)
+    site.console, site.powered_off = "frontend001 login:", "0"
+    site.wait(48)
+    assert "Your cluster `a` is ready" in site.ok("resume a")
+
+
+def test_spending_that_a_budget_does_not_count_is_stated(site):
+    site.start_fixed(budget=30)
+    site.wait(9)
+    for key, machine in [*site.cloud.machines.items()]:
+        if machine.tags.kind == "compute":
+            site.cloud.set_state(key, TERMINATED)
+    assert "Up to 18.00 of this cluster's spending is unknown" in site.ok("start a")
+    assert "up to 18.00 of spending is not counted" in site.run("status a").output

@@ -109,7 +109,9 @@ def format_limits(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
     if limits.budget:
         deadline = timers.budget_deadline if cluster.ledger.meters else None
         lasts = f", enough at this size until {_format_deadline(deadline)}" if deadline else ""
-        lines.append(f"Budget:           {format_amount(limits.budget)}{lasts}")
+        uncharged = round(cluster.ledger.uncharged, 2)
+        gap = f"; up to {format_amount(uncharged)} of spending is not counted" if uncharged else ""
+        lines.append(f"Budget:           {format_amount(limits.budget)}{lasts}{gap}")
     if idle and limits.pause_when_idle:
         lines.append(f"Pause when idle:  after {format_duration(limits.pause_when_idle)}")
     return lines

@@ -278,7 +278,8 @@ def _format_history(
     if loss is None:
         return [f"Node-hours, cost and a list of the jobs are saved for: {command('usage', cluster.name)}"]
     lines = [f"The history of recent scaling, jobs and cost will be lost, because {loss.reason}."]
-    return lines + [f"To save that history first: {command('resume', cluster.name)}"] * loss.recoverable
+    hint = f"To save that history, bring the frontend back first: {command('resume', cluster.name)}"
+    return [*lines, hint] if loss.recoverable else lines
 
 
 def format_losses(losses: Mapping[str, str]) -> list[str]:

@@ -152,7 +152,8 @@ class ShowStatus(Command):
             self.suggest_firewall_update(status.cluster)
         if status.limit_problems or not status.nodes or any(not node.reachable for node in faulty):
             say(f"To bring it up: {self.bring_up(status.cluster)}")
-            if status.stale and not status.cluster.paused:
+            frontend = (node for node in status.nodes if node.node.name == status.cluster.stored_on)
+            if status.silent is None and any(node.instance_state is None for node in frontend):
                 say(f"To destroy what is left of it, with its data: {self.line('stop', status.cluster.name)}")
         elif status.silent_systems or any(node.node.state not in SET_UP for node in faulty):
             say(f"To set it up again: {self.line('setup', status.cluster.name)}")

@@ -82,12 +82,9 @@ class Stop(Command):
         return 0
 
     def _describe_impact(self, cluster: Cluster, plan: Shutdown) -> list[str]:
-        from elasticluster.cluster._mirror.client import Mirror
-
         if plan.impact is None:
             return format_release(cluster.record, plan.jobs)
-        loss = Mirror(cluster).find_history_loss()
-        return render.format_stop_impact(cluster.record, plan.impact, plan.jobs, self.line, loss)
+        return render.format_stop_impact(cluster.record, plan.impact, plan.jobs, self.line, plan.history_loss)
 
     def how_to_go_on(self) -> str:
         if not self._started:

@@ -14,7 +14,6 @@ from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._history.losses import log_status_losses
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._mirror.client import Mirror
-from elasticluster.cluster._mirror.exchange import as_outdated
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._stored import StoredCluster, without_instance
 from elasticluster.cluster._usage.collect import Collector, checkpoint
@@ -28,7 +27,7 @@ from elasticluster.engine.inspection.live import find_running_instances
 from elasticluster.engine.inspection.status import Status
 from elasticluster.engine.limits.deadlines import parse_lifetime
 from elasticluster.engine.limits.enforce import extend_lifetime
-from elasticluster.engine.limits.ledger import Cost
+from elasticluster.engine.limits.ledger import Cost, as_incomplete
 from elasticluster.engine.limits.observe import read_cost
 from elasticluster.engine.plan import StartPlan, StopPlan
 from elasticluster.engine.ports import SetupJob
@@ -202,7 +201,7 @@ class ClusterOperations(StoredCluster):
             recorder.enabled &= self._stored is not None  # otherwise it was stopped already, or never started
             recorder.save_snapshot(self.record)
             context = self._context()
-            record = as_outdated(self.record) if self._pull() else self.record
+            record = as_incomplete(self.record) if self._pull() else self.record
             collector = Collector(self.history, record, context)
             failures = stop.stop_cluster(
                 record, context, force=force, wait=wait, recorder=collector, remote=Mirror(self)
@@ -269,7 +268,7 @@ class ClusterOperations(StoredCluster):
     def estimate_cost(self) -> Cost:
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
         stale = self._sync()
-        return read_cost(as_outdated(self.record) if stale else self.record, self._context())
+        return read_cost(as_incomplete(self.record) if stale else self.record, self._context())
 
     def usage(self) -> Usage:
         """Return the cluster's :class:`~elasticluster.Usage`, also after :meth:`stop`."""

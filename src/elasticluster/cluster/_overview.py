@@ -9,9 +9,8 @@ from contextvars import copy_context
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from elasticluster.cluster._mirror.exchange import as_outdated
 from elasticluster.engine.inspection.summary import ClusterState, get_deadline
-from elasticluster.engine.limits.ledger import Cost, estimate_cost
+from elasticluster.engine.limits.ledger import Cost, as_incomplete, estimate_cost
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
 from elasticluster.repository._listing import list_records
@@ -65,7 +64,8 @@ class Row:
     def cost(self) -> Cost:
         if self.status and self.status.cost:
             return self.status.cost
-        return estimate_cost(as_outdated(self.record) if self.record.stored_on else self.record, time.time())
+        record = as_incomplete(self.record) if self.record.stored_on else self.record
+        return estimate_cost(record, time.time())
 
 
 class _Monitor:

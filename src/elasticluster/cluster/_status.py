@@ -7,13 +7,14 @@ from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._managed.control import read_service_status
-from elasticluster.cluster._mirror.exchange import as_outdated, list_differences
+from elasticluster.cluster._mirror.exchange import list_differences
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.cluster._mirror.session import quote
 from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.status import Status, read_status
 from elasticluster.engine.inspection.summary import ClusterState
+from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
 
@@ -87,7 +88,7 @@ def _read_view(cluster: StoredCluster) -> View:
     stale = cluster._sync()
     record, remote = cluster.record, cluster._remote
     if stale:
-        return View(as_outdated(record), stale)
+        return View(as_incomplete(record), stale)
     if not (record.stored_on and remote and (changed := list_differences(cluster._stored or record, remote))):
         return View(record)
     warning = (

@@ -12,7 +12,7 @@ from typing import NamedTuple, Protocol, Self
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
 from elasticluster.cluster._mirror import exchange
-from elasticluster.cluster._mirror.exchange import as_authoritative, as_outdated, get_frontend
+from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
 from elasticluster.cluster._mirror.history import copy_history, mark_final, read_progress
 from elasticluster.cluster._mirror.link import Link, Obstacle, find_link, open_session, read_record
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session
@@ -20,6 +20,7 @@ from elasticluster.cluster._mirror.wake import Wake
 from elasticluster.cluster._view import Repository
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
+from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, with_address
@@ -273,7 +274,7 @@ class Mirror:
         )
         cluster.listener(Notice(text) if link.obstacle is Obstacle.OLDER else Warned(text))
         mirror = self._store.load(cluster.name)
-        mirror = mirror if link.obstacle is Obstacle.OLDER else as_outdated(mirror)
+        mirror = mirror if link.obstacle is Obstacle.OLDER else as_incomplete(mirror)
         stored = as_authoritative(reconcile(mirror, context, listing, adopt=True))
         link.reclaim(stored)
         self._rebase(stored)
@@ -343,7 +344,7 @@ class Mirror:
                 "which lacks any scaling and spending since it was last updated."
             )
         )
-        promoted = as_authoritative(reconcile(as_outdated(record), context, listing, adopt=True))
+        promoted = as_authoritative(reconcile(as_incomplete(record), context, listing, adopt=True))
         autoscaler = promoted.autoscaler and replace(promoted.autoscaler, node="", version="")
         link.forget()
         cluster._adopt(replace(promoted, autoscaler=autoscaler))  # saved once the preflight has passed

@@ -11,7 +11,6 @@ from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 
 from elasticluster.config.masking import drop_secrets
-from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.exceptions import StateError
 from elasticluster.model import (
     ClusterRecord,
@@ -65,11 +64,6 @@ def get_frontend(record: ClusterRecord) -> NodeRecord | None:
 
 def as_authoritative(record: ClusterRecord) -> ClusterRecord:
     return replace(record, stored_on="")
-
-
-def as_outdated(mirror: ClusterRecord) -> ClusterRecord:
-    """Mark a mirror's totals as incomplete, because it may not know of every worker that has run."""
-    return as_incomplete(mirror)
 
 
 def prepare_upload(record: ClusterRecord, name: str) -> ClusterRecord:

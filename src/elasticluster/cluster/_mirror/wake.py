@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._mirror.exchange import as_authoritative, as_outdated, get_frontend
-from elasticluster.engine.limits.ledger import start_counting
+from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
+from elasticluster.engine.limits.ledger import as_incomplete, start_counting
 from elasticluster.engine.limits.power_off import read_power_off_time
 from elasticluster.engine.limits.reconcile import mark_paused, reconcile, record_stops
 from elasticluster.engine.operation import Context
@@ -44,7 +44,7 @@ class Wake:
     def merge(self, record: ClusterRecord, *, is_current: bool) -> ClusterRecord:
         """Return the frontend's record with any pause that it missed, and the woken nodes running."""
         context = replace(self._context, wall_time=lambda: self._time)
-        paused = as_authoritative(record if is_current else as_outdated(record))
+        paused = as_authoritative(record if is_current else as_incomplete(record))
         paused = reconcile(paused, context, self._listing, powered_off=self._ask_coordinator(record))
         present = plan_start(paused, self._listing).present
         stopped = [

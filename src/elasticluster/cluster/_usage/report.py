@@ -9,13 +9,13 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from elasticluster._util.money import format_amount
-from elasticluster.cluster._mirror.exchange import as_outdated
 from elasticluster.cluster._usage.collect import Collector, call_with_timeout, describe_error
 from elasticluster.cluster._usage.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import Job as Job  # noqa: PLC0414 - part of the API
 from elasticluster.engine.limits import sightings
+from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.engine.limits.reconcile import assume_running
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord
@@ -86,7 +86,7 @@ def read_usage(cluster: StoredCluster) -> Usage:
         return summarize_stopped(history)
     stale = cluster._pull(jobs=True)
     record = cluster._store.load(cluster.name)  # an autoscaler changes it at any time
-    record = as_outdated(record) if stale else record
+    record = as_incomplete(record) if stale else record
     try:
         context = cluster._context()
     except ElastiClusterError as error:
@@ -111,7 +111,7 @@ def read_usage(cluster: StoredCluster) -> Usage:
 
 def summarize_stored(history: History, record: ClusterRecord, error: ElastiClusterError) -> Usage:
     now, seen = time.time(), sightings.Sightings(history.read(sightings.FILE))
-    record = assume_running(as_outdated(record) if record.stored_on else record, seen, now)
+    record = assume_running(as_incomplete(record) if record.stored_on else record, seen, now)
     totals = compute_totals(record, now, load_totals(history))
     missing = [f"The latest jobs and any power-offs: {describe_error(error)}"]
     return _summarize(history, "paused" if record.paused else "running", totals, load_jobs(history), missing)

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._mirror.client import HistoryLoss, Mirror
 from elasticluster.cluster._usage.totals import load_totals
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import reject_pause
@@ -33,12 +34,14 @@ class Shutdown:
         impact: the data that is deleted and the resources that are kept; None if nothing is deleted.
         instances: the instances that a stop destroys; empty unless this is a dry run.
         erased: a sentence about each scratch space that a pause erases.
+        history_loss: why a stop would lose the frontend's history, if it would.
     """
 
     jobs: Mapping[str, str] | None = None
     impact: StopImpact | None = None
     instances: StopPlan = field(default_factory=StopPlan)
     erased: tuple[str, ...] = ()
+    history_loss: HistoryLoss | None = None
 
 
 class Stop:
@@ -55,6 +58,7 @@ class Stop:
             instances=cluster.preview_stop() if dry_run else StopPlan(),
             jobs=_find_jobs(cluster) if list_jobs else None,
             impact=None if cluster.record.uses_existing_hosts else cluster.preview_losses(),
+            history_loss=Mirror(cluster).find_history_loss(),
         )
 
     def apply(self) -> Cost:

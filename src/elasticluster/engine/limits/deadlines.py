@@ -85,6 +85,19 @@ def plan_budget(cluster: ClusterRecord, now: float) -> ClusterRecord:
     return replace(cluster, timers=replace(cluster.timers, budget_deadline=deadline))
 
 
+def describe_budget_gap(cluster: ClusterRecord, now: float) -> str:
+    """Return a warning if the cloud may have billed more than counts against the budget."""
+    ledger = cluster.ledger
+    if not (cluster.limits.budget and (ledger.incomplete or round(ledger.uncharged, 2))):
+        return ""
+    amount = "Some" if ledger.incomplete else f"Up to {format_amount(ledger.uncharged)}"
+    return (
+        f"{amount} of this cluster's spending is unknown. Only {format_amount(sum_charged(cluster, now))} "
+        f"counts against its budget of {format_amount(cluster.limits.budget)}; "
+        "check your cloud's bill for the rest."
+    )
+
+
 def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -> None:
     deadline, required = cluster.timers.budget_deadline, _GROWTH_SECONDS if growing else MIN_SECONDS
     if deadline is None or deadline >= now + required:
@@ -92,7 +105,7 @@ def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -
     cost, charged = estimate_cost(cluster, now), format_amount(sum_charged(cluster, now))
     spent = format_amount(cost.spent or 0)
     if charged != spent:  # some instances stopped at an unknown time
-        spent += f", and the budget has been charged {charged}"
+        spent += f". The budget has been charged {charged}"
     rate = f"{format_amount(cost.hourly, cost.currency)} per hour"
     problem = (
         f"would last less than {format_duration(required)} at {rate}" if deadline > now else "is exhausted"

@@ -15,13 +15,18 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts.claims import NO_POWER_CONTROL
 from elasticluster.engine.limits import checks, timers
-from elasticluster.engine.limits.deadlines import check_budget, has_limits, plan_budget, plan_lifetime
+from elasticluster.engine.limits.deadlines import (
+    check_budget,
+    describe_budget_gap,
+    has_limits,
+    plan_budget,
+    plan_lifetime,
+)
 from elasticluster.engine.limits.ledger import (
     confirm_pause,
     estimate_cost,
     open_meters,
     settle,
-    sum_charged,
 )
 from elasticluster.engine.limits.power_off import read_power_off_time
 from elasticluster.engine.limits.prices import has_prices
@@ -58,12 +63,8 @@ def check_limits(operation: Operation, plan: StartPlan) -> ClusterRecord:
     if has_limits(cluster) and (operation.starting or not operation.cluster.timers.coordinator):
         for line in checks.describe_effects(cluster, context.provider):
             operation.note(line)
-    if operation.starting and cluster.limits.budget and cluster.ledger.incomplete:
-        operation.warn(
-            f"Some of this cluster's spending is unknown. Only "
-            f"{format_amount(sum_charged(cluster, context.wall_time()))} counts against its budget of "
-            f"{format_amount(cluster.limits.budget)}; check your cloud's bill for the rest."
-        )
+    if operation.starting and (gap := describe_budget_gap(cluster, context.wall_time())):
+        operation.warn(gap)
     return cluster
 
 

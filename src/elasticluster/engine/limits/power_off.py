@@ -25,10 +25,17 @@ _TIMEOUT = 30  # seconds
 
 
 class PowerOff(NamedTuple):
-    """The limit that paused a cluster, or an empty string, and the time, or 0 if that is unknown."""
+    """Why a cluster is off.
+
+    Attributes:
+        reason: the limit that paused it, or an empty string.
+        time: when that was, or 0 if it is unknown.
+        is_doubtful: whether the console's output does not mention the limit.
+    """
 
     reason: str = ""
     time: float = 0
+    is_doubtful: bool = False
 
 
 def explain_power_off(
@@ -48,17 +55,19 @@ def explain_power_off(
         due = [(time, key) for time, key in deadlines if time <= now]
         return PowerOff(due[0][1] if due and now <= due[0][0] + SHUTDOWN_SECONDS else "")
     booted = max(meter.since, span.start)
+    console = ""
     with contextlib.suppress(CloudProviderError):
-        for reason, time in _MARKER_RE.findall(context.provider.console_output(witness.id))[-1:]:
-            if int(time) > booted:
-                return PowerOff(reason, min(int(time), now))
+        console = context.provider.console_output(witness.id)
+    for reason, time in _MARKER_RE.findall(console)[-1:]:
+        if int(time) > booted:
+            return PowerOff(reason, min(int(time), now))
     if coordinator.state is NodeState.PAUSED if reported is None else reported <= booted:
         return PowerOff(cluster.paused_by)
     stopped_at = min(reported or (span.off if span.off - span.seen <= PRECISION else 0), now)
     passed = [key for time, key in deadlines if time <= (stopped_at or span.off or now)]
     if cluster.limits.pause_when_idle and (not passed or (passed[0] == "budget" and not stopped_at)):
         return PowerOff("idle" if reported else "probably idle", stopped_at)
-    return PowerOff(passed[0], stopped_at) if passed else PowerOff()
+    return PowerOff(passed[0], stopped_at, is_doubtful=bool(console)) if passed else PowerOff()
 
 
 def log_power_off(cluster: ClusterRecord, context: Context, power_off: PowerOff) -> None:

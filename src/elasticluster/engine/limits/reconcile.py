@@ -207,7 +207,7 @@ class _Reconciler:
         return power_off
 
     def _close(self, cluster: ClusterRecord, nodes: Sequence[NodeRecord]) -> ClusterRecord:
-        reason, paused_at = self._power_off
+        reason, paused_at, is_doubtful = self._power_off
         stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
         if paused_at:
             self._sightings.confirm_stop((self._ids[n.name] for n in stopped if self._was_up(n)), paused_at)
@@ -220,7 +220,8 @@ class _Reconciler:
             most, fewest = self._sightings.measure(key, since, end)
             ends[node.name], assumed[node.name] = since + most, most - fewest
         explained = {node.name for node in nodes if self._is_explained(node)}
-        if reason and cluster.limits.pause_when_idle and assumed.get(cluster.timers.coordinator):
+        may_be_earlier = cluster.limits.pause_when_idle or is_doubtful  # `resume` asks the coordinator
+        if reason and may_be_earlier and assumed.get(cluster.timers.coordinator):
             rates = {name: meter.hourly or 0 for name, meter in cluster.ledger.meters.items()}
             intervals = (
                 Interval(start=ends[name] - assumed[name], end=ends[name], hourly=rates.get(name, 0))
@@ -240,7 +241,7 @@ class _Reconciler:
 
     def _is_explained(self, node: NodeRecord) -> bool:
         """Return whether a limit is the likely reason why a node is off."""
-        cluster, (reason, time), key = self._original, self._power_off, self._ids[node.name]
+        cluster, (reason, time, _), key = self._original, self._power_off, self._ids[node.name]
         time = next((deadline for deadline, limit in list_deadlines(cluster) if limit == reason), time)
         if not (reason and key and self._was_up(node)):
             return False
@@ -253,7 +254,7 @@ class _Reconciler:
         """Return the latest time at which a node that is off can have been running."""
         if not (node.requested or self._ids[node.name]):
             return since
-        (reason, paused_at), span = self._power_off, self._sightings.last(self._ids[node.name])
+        (reason, paused_at, _), span = self._power_off, self._sightings.last(self._ids[node.name])
         end = span.off or self._now
         if not reason or node.name in self._original.undelivered_limits:
             return end
