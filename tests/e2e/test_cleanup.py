@@ -121,7 +121,6 @@ def check_removal_does_not_wait_for_dead_nodes(user, engine, cluster):
         output += process.stdout.read()
     assert (process.returncode, output.count("Not waiting for job")) == (0, 2), output
     assert "RUNNING" not in user.ssh("squeue -h -o %T; scancel --me")
-    cluster.reload()
 
 
 def check_node_is_kept_if_its_flush_fails(cluster):

@@ -7,6 +7,7 @@ import io
 import shlex
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -491,3 +492,12 @@ def test_cluster_starts_even_if_writing_progress_output_fails(world, monkeypatch
         sys, "stderr", Mock(io.StringIO(), encoding="ascii", **{"write.side_effect": OSError})
     )
     assert elasticluster.start("a", progress=True).record.ready
+
+
+def test_cluster_whose_provider_has_a_tuple_argument_picks_up_changes_by_commands(world):
+    cluster = elasticluster.start("a")
+    cluster.describe(cloud=replace(cluster.record.cloud, args={"zones": ()}))
+    cluster.repository.save_or_update(cluster)
+    world.ok("resize a --add 1:compute")
+    cluster._refresh()
+    assert len(cluster.nodes["compute"]) == 2

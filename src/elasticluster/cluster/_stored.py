@@ -37,6 +37,7 @@ from elasticluster.model import (
 from elasticluster.providers import AbstractCloudProvider
 from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
 from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.state.codec import plain
 from elasticluster.state.history import History
 from elasticluster.state.memory import MemoryStore
 
@@ -243,7 +244,12 @@ class StoredCluster(ClusterView):
         if stored is None or stored.uuid != uuid or len(stored.nodes) != len(record.nodes):
             return False
         same_nodes = all(stored.node(node.name) == node for node in record.nodes)
-        return same_nodes and replace(record, nodes=stored.nodes) == stored
+        if not same_nodes or replace(record, nodes=stored.nodes) == stored:
+            return same_nodes
+        try:  # storing turns the tuples in a provider's arguments into lists
+            return bool(plain(replace(record, nodes=())) == plain(replace(stored, nodes=())))
+        except TypeError:
+            return False
 
     def _load(self) -> ClusterRecord | None:
         try:

@@ -31,6 +31,7 @@ FILES = {
     "iam-yaml": "AccessKey:\n  AccessKeyId: <id>\n  SecretAccessKey: <secret>\n  Status: Active",
     "minio": '{"url": "https://store", "accessKey": "<id>", "secretKey": "<secret>"}',
     "openstack": '{"access": "<id>", "secret": "<secret>", "trust_id": null}',
+    "annotated": "aws_access_key_id=<id>\naws_secret_access_key=<secret>\nAccess: read-only",
     "s3cmd": "[default]\naccess_key = <id>\naccess_token =\nsecret_key = <secret>",
     "rclone": "[lab]\ntype = s3\naccess_key_id = <id>\nsecret_access_key = <secret>",
 }

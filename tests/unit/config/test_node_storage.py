@@ -183,8 +183,3 @@ def test_bucket_secret_is_absent_from_the_redacted_cluster_record_and_from_repr(
 def test_bucket_without_a_mount_point_is_not_taken_for_the_prefix_of_the_next(files):
     text = files.good + "buckets=s3:genomes/human s3:results:/results\n"
     assert "no comma" in "\n".join(files.problems(text))
-
-
-def test_standard_names_in_a_key_file_take_precedence(files, key_file):
-    key_file.write_text(f"{S3_KEY}access_key=AKIABUCKETS\nAccess: read-only\n")
-    assert not files.problems(files.good + KEYS)
