@@ -496,7 +496,8 @@ def test_cluster_starts_even_if_writing_progress_output_fails(world, monkeypatch
 
 def test_cluster_whose_provider_has_a_tuple_argument_picks_up_changes_by_commands(world):
     cluster = elasticluster.start("a")
-    cluster.describe(cloud=replace(cluster.record.cloud, args={"zones": ()}))
+    record = cluster.record
+    cluster.describe(cloud=replace(record.cloud, args={"zones": ()}), setup=record.setup, login=record.login)
     cluster.repository.save_or_update(cluster)
     world.ok("resize a --add 1:compute")
     cluster._refresh()
