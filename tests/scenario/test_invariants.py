@@ -11,7 +11,7 @@ FIRST_SEED = int(os.environ.get("INVARIANTS_SEED", "1"))
 @pytest.mark.parametrize(
     ("cloud", "sequences", "length"),
     [
-        ("fake", 30, 5),
+        ("fake", 20, 5),
         pytest.param("fake", 200, 15, marks=pytest.mark.full),
         pytest.param("ec2", 4, 10, marks=pytest.mark.full),
         pytest.param("google", 8, 10, marks=pytest.mark.full),

@@ -66,16 +66,17 @@ class LoopbackCloud(AbstractCloudProvider):
         home.mkdir(parents=True, mode=0o700)
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(home / "host_key"))
         shutil.copy(public_key_path, home / "authorized_keys")
-        port, max_sessions = free_port(), kwargs.get("max_sessions", 10)
-        (home / "port").write_text(f"{port}")
-        (home / "config").write_text(SSHD_CONFIG.format(home=home, port=port, max_sessions=max_sessions))
         if os.geteuid() == 0:
             Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)  # the server of root needs it
-        run(sshd(), "-f", str(home / "config"), "-E", str(home / "log"))
-        for _ in range(100):  # it goes into the background before it has written down its process
-            if self.is_instance_running(instance_id):
-                return instance_id
-            time.sleep(0.05)
+        for _ in range(3):  # a server that starts in parallel may take the same port
+            port, max_sessions = free_port(), kwargs.get("max_sessions", 10)
+            (home / "port").write_text(f"{port}")
+            (home / "config").write_text(SSHD_CONFIG.format(home=home, port=port, max_sessions=max_sessions))
+            run(sshd(), "-f", str(home / "config"), "-E", str(home / "log"))
+            for _ in range(100):  # it goes into the background before it has written down its process
+                if self.is_instance_running(instance_id):
+                    return instance_id
+                time.sleep(0.05)
         raise InstanceError(f"sshd did not start: {(home / 'log').read_text()}")
 
     def stop_instance(self, instance_id: str) -> None:
