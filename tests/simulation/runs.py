@@ -24,6 +24,7 @@ class Script:
     """The script of the next run. It writes a result, and then does what `behavior` names.
 
     Attributes:
+        disconnects: whether a failing request loses its connection, as opposed to failing on the node.
         on_poll: called whenever the client asks for the state of the waiting job.
         on_end: called when the job has ended.
     """
@@ -31,6 +32,7 @@ class Script:
     results: Path
     behavior: str = ""
     exit_code: int = 0
+    disconnects: bool = False
     on_poll: object = lambda _cluster: None
     on_end: object = lambda: None
 
@@ -58,7 +60,7 @@ class Runs:
         self._record = remote.cluster.record
         if verb == "follow":
             self.script.on_poll(self._record)
-        error = ClusterError if site.now // 1 % 2 else DisconnectedError
+        error = DisconnectedError if self.script.disconnects else ClusterError
         return site.call(f"node run {verb}", lambda: self._serve(remote, verb, args, write, read), error)
 
     def _serve(self, remote, verb, args, write, read):

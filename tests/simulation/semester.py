@@ -419,6 +419,7 @@ class Semester(Sequence):
             results=self.world.directory / f"results{self.count}",
             behavior=self.random.choice(BEHAVIORS),
             exit_code=self.random.choice([0, 0, 3]),
+            disconnects=self.chance(0.5),
             on_poll=self.defer_failure(self.scale_during_run),
             on_end=lambda: self.inject_faults(
                 "node run send", "node run clean", "node scheduler", "node flush"
