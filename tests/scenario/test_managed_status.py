@@ -142,6 +142,7 @@ def test_running_workers_are_listed_and_priced_while_the_frontend_is_down(world,
     assert world.creator().load_cluster("a").status().cost.hourly == hourly
     result = world.run("status a")
     assert "(now 2)" in result.output
+    assert ("creating" in result.output, "what is left" in result.output) == (False, state == "terminated")
     assert f"{hourly}.00 at this size" in result.output
     assert len(managed.mirror.nodes) == 1
     if state:

@@ -173,7 +173,8 @@ def format_status(status: Status) -> str:
         worker = [node.worker.state if node.worker else "-"] if scheduler else []
         instance = instance_state(node, known=status.silent is None)
         market = [printable(node.node.market) or "-"] if markets else []
-        nodes.append([node.node.name, str(node.node.state), instance, reachable, *worker, *market])
+        state = str(node.node.state) if node.is_state_known else "unknown"
+        nodes.append([node.node.name, state, instance, reachable, *worker, *market])
     lines = [
         "",
         f"Cluster name:     {cluster.name}",

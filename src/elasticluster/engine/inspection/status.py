@@ -49,6 +49,7 @@ class NodeStatus:
         worker: the scheduler's view of the node, if any.
         problem: why the node is unusable; empty if it is healthy, being removed or in transition.
         in_transition: whether it is an elastic worker above the floor that is joining or leaving.
+        is_state_known: False if only the frontend's record, which cannot be read, has the node's state.
     """
 
     node: NodeRecord
@@ -57,6 +58,7 @@ class NodeStatus:
     worker: Worker | None = None
     problem: str = ""
     in_transition: bool = False
+    is_state_known: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -202,7 +204,7 @@ def read_status(
         scaling = read_scaling_health(cluster if stale else stored, context, stored_state, managed=managed)
     if managed and scaling and (scaling.plan.launching or scaling.plan.leaving):
         stored_state = stored_state if stored_state.in_progress else ClusterState.RESIZING
-    changing = scaling.in_transition if scaling else frozenset()
+    changing, unknown = scaling.in_transition if scaling else frozenset(), inventory.unknown
     statuses = (
         _build_node_status(
             node, instances.get(node.name), probed.get(node.name), systems, known=cloud_error is None
@@ -212,8 +214,8 @@ def read_status(
     return Status(
         cluster=cluster,
         nodes=tuple(
-            replace(item, problem="", in_transition=item.node.name in changing)
-            if item.node.name in changing or item.node.name in inventory.unknown
+            replace(item, problem="", in_transition=name in changing, is_state_known=name not in unknown)
+            if (name := item.node.name) in changing or name in unknown
             else item
             for item in statuses
         ),
