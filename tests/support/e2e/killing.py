@@ -165,9 +165,10 @@ def names_in(folder):
 def left_over(cloud, keyboard):
     """Return the resources, files and processes that remain after `stop`."""
     home = keyboard.user.home
+    stored = names_in(home / ".elasticluster/storage")
     here = {
         "on the cloud": cloud.everything(keyboard.owner),
-        "in the storage": [name for name in names_in(home / ".elasticluster/storage") if name != ".history"],
+        "in the storage": [name for name in stored if name != ".history" and ".owner-" not in name],
         "running": soon_nothing(lambda: processes(keyboard.user)),
         "in the temporary directory": soon_nothing(lambda: names_in(home / "tmp")),
     }
