@@ -25,48 +25,50 @@ def _open_current() -> int:
     return os.open(_THREAD / "ns/net", os.O_RDONLY)
 
 
-@contextlib.contextmanager
-def _restore_namespace() -> Iterator[None]:
-    original = _open_current()
-    try:
-        yield
-    finally:
-        _switch_to(original)
-        os.close(original)
-
-
 def _switch_to(namespace: int) -> None:
     if ctypes.CDLL(None, use_errno=True).setns(namespace, _CLONE_NEWNET):
         raise OSError(ctypes.get_errno(), "Cannot enter a network namespace")
 
 
 @functools.cache  # one per process, because a fixture's server may outlive a test
-def _create_namespace() -> int | None:
+def _open_namespaces() -> dict[str, int]:
+    """Return the host's namespace and a new one, or nothing if none can be created."""
     if sys.platform != "linux":
-        return None
-    original = _open_current()
+        return {}
+    host = _open_current()
+    if ctypes.CDLL(None).unshare(_CLONE_NEWNET):
+        os.close(host)
+        return {}
+    with socket.socket() as control:
+        fcntl.ioctl(control, _SIOCSIFFLAGS, struct.pack("16sh22x", b"lo", _IFF_UP))
+    namespaces = {"host": host, "isolated": _open_current()}
+    _switch_to(host)
+    return namespaces
+
+
+@contextlib.contextmanager
+def _enter(name: str) -> Iterator[None]:
+    namespace, original = _open_namespaces()[name], _open_current()
     try:
-        if ctypes.CDLL(None).unshare(_CLONE_NEWNET):
-            return None
-        with socket.socket() as control:
-            fcntl.ioctl(control, _SIOCSIFFLAGS, struct.pack("16sh22x", b"lo", _IFF_UP))
-        created = _open_current()
-        _switch_to(original)
-        return created
+        _switch_to(namespace)
+        yield
     finally:
+        _switch_to(original)
         os.close(original)
 
 
 def can_isolate() -> bool:
-    return _create_namespace() is not None
+    return bool(_open_namespaces())
 
 
-@contextlib.contextmanager
-def isolate_network() -> Iterator[None]:
+def isolate_network() -> contextlib.AbstractContextManager[None]:
     """Move this thread, and the threads and processes that it starts, into the namespace."""
-    with _restore_namespace():
-        _switch_to(_create_namespace())
-        yield
+    return _enter("isolated")
+
+
+def reach_registries() -> contextlib.AbstractContextManager[None]:
+    """Leave the namespace, for a fixture that downloads a package on first use."""
+    return _enter("host") if can_isolate() else contextlib.nullcontext()
 
 
 def count_blocked_connections() -> int:

@@ -18,6 +18,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from tests.harness.namespace import reach_registries
+
 LIBRARY = "google-api-python-client==2.204.1"
 CACHE = Path(__file__).parents[3] / ".cache" / "google"
 _MEMBER = "googleapiclient/discovery_cache/documents/compute.v1.json"
@@ -61,7 +63,7 @@ def document() -> Any:
     with (CACHE / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not file.exists():
-            with tempfile.TemporaryDirectory(dir=CACHE) as folder:
+            with tempfile.TemporaryDirectory(dir=CACHE) as folder, reach_registries():
                 pip = [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--dest", folder]
                 subprocess.run([*pip, "--disable-pip-version-check", LIBRARY], check=True, timeout=300)
                 (wheel,) = Path(folder).glob("*.whl")
