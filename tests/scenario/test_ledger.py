@@ -487,3 +487,16 @@ def test_spending_that_a_budget_does_not_count_is_stated(site):
             site.cloud.set_state(key, TERMINATED)
     assert "Up to 18.00 of this cluster's spending is unknown" in site.ok("start a")
     assert "up to 18.00 of spending is not counted" in site.run("status a").output
+
+
+def test_failed_resume_is_not_taken_for_the_time_at_which_a_limit_stopped_the_workers(site):
+    site.start(lifetime="8h")
+    site.grow(2)
+    site.wait(8)
+    site.reach_limit("lifetime")
+    site.wait(10)
+    site.cut_off()
+    assert site.run("resume a").code
+    site.wait(1)
+    usage = site.usage()
+    assert (usage["cost_accuracy"], usage["cost"] <= site.bill + 0.1) == ("at least", True)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from elasticluster._util.remote import encode_command, extract_output, isolate
 from elasticluster.engine.limits.deadlines import list_deadlines
-from elasticluster.engine.limits.sightings import BILLED, PRECISION, Span
+from elasticluster.engine.limits.sightings import BILLED, LAUNCH_TIME, PRECISION, Span
 from elasticluster.engine.limits.uptime import get_uptime
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -63,7 +63,9 @@ def explain_power_off(
             return PowerOff(reason, min(int(time), now))
     if coordinator.state is NodeState.PAUSED if reported is None else reported <= booted:
         return PowerOff(cluster.paused_by)
-    stopped_at = min(reported or (span.off if span.off - span.seen <= PRECISION else 0), now)
+    # If it has been restarted, as by a failed `resume`, the other nodes may have stopped much earlier.
+    is_exact = span.off - span.seen <= PRECISION and span.start <= meter.since + LAUNCH_TIME
+    stopped_at = min(reported or (span.off if is_exact else 0), now)
     passed = [key for time, key in deadlines if time <= (stopped_at or span.off or now)]
     if cluster.limits.pause_when_idle and (not passed or (passed[0] == "budget" and not stopped_at)):
         return PowerOff("idle" if reported else "probably idle", stopped_at)
