@@ -13,7 +13,7 @@ import os
 import socket
 import struct
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 _CLONE_NEWNET = 0x40000000
@@ -69,6 +69,12 @@ def isolate_network() -> contextlib.AbstractContextManager[None]:
 def reach_registries() -> contextlib.AbstractContextManager[None]:
     """Leave the namespace, for a fixture that downloads a package on first use."""
     return _enter("host") if can_isolate() else contextlib.nullcontext()
+
+
+def remember_namespace() -> Callable[[], contextlib.AbstractContextManager[None]]:
+    """Return a function that enters the current namespace again."""
+    is_isolated = (_THREAD / "ns/net").stat().st_ino == os.fstat(_open_namespaces()["isolated"]).st_ino
+    return isolate_network if is_isolated else reach_registries
 
 
 def count_blocked_connections() -> int:

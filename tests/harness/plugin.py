@@ -22,7 +22,12 @@ from tests.harness.levels import (
     list_possible_groups,
     place_test,
 )
-from tests.harness.namespace import can_isolate, count_blocked_connections, isolate_network
+from tests.harness.namespace import (
+    can_isolate,
+    count_blocked_connections,
+    isolate_network,
+    remember_namespace,
+)
 from tests.harness.network import confine_to_loopback
 from tests.harness.prerequisites import PREREQUISITES, explain_missing
 
@@ -175,6 +180,19 @@ def pytest_runtest_protocol(item: pytest.Item):
                 stack.enter_context(isolate_network())
                 item.stash[BLOCKED] = count_blocked_connections()
         return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_fixture_setup(fixturedef: pytest.FixtureDef):
+    """Tear a shared fixture down in its own network namespace, because the next test may use another."""
+    if fixturedef.scope == "function" or not can_isolate():
+        return (yield)
+    stack, enter = contextlib.ExitStack(), remember_namespace()
+    fixturedef.addfinalizer(stack.close)  # finalizers run in reverse order
+    try:
+        return (yield)
+    finally:
+        fixturedef.addfinalizer(lambda: stack.enter_context(enter()))
 
 
 @pytest.hookimpl(wrapper=True)

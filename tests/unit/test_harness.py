@@ -158,5 +158,22 @@ def test_subprocess_that_addresses_another_host_fails_the_test(run_pytest, tmp_p
     assert ("tried to reach another host" in done.stdout) == bool(status)
 
 
+@pytest.mark.requires("root", "linux")
+def test_shared_fixture_is_torn_down_in_the_namespace_of_its_setup(run_pytest, tmp_path) -> None:
+    (tmp_path / "tests/unit/test_new.py").write_text(
+        "import os, pytest\n"
+        "@pytest.fixture(scope='module')\n"
+        "def shared():\n"
+        "    before = os.readlink('/proc/thread-self/ns/net')\n"
+        "    yield\n"
+        "    assert os.readlink('/proc/thread-self/ns/net') == before\n"
+        "def test_isolated(shared): pass\n"
+        "@pytest.mark.requires('registry')\n"
+        "def test_on_the_host(): pass\n"
+    )
+    done = run_pytest("tests/unit/test_new.py")
+    assert done.returncode == 0, done.stdout
+
+
 def test_pytest_fails_if_every_test_is_skipped(run_pytest) -> None:
     assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED
