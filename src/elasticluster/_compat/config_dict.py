@@ -24,8 +24,8 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
+from elasticluster._settings.masking import format_config_value
 from elasticluster.config.configuration import Configuration, Template
-from elasticluster.config.masking import format_config_value
 from elasticluster.config.problems import Position, Problem
 from elasticluster.config.reader import Document, Entry, Section
 from elasticluster.config.tables import (

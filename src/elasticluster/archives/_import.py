@@ -8,13 +8,13 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from elasticluster._settings.masking import MASK, is_secret, redact_value
 from elasticluster._util.files import write_private
 from elasticluster._util.hints import CommandLine
 from elasticluster.archives._keys import expand_path, generated_key_path, locate_key_files, read_if_exists
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
 from elasticluster.config.clouds import restore_location
-from elasticluster.config.masking import MASK, is_secret, redact_value
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import (
     ClusterConflict,

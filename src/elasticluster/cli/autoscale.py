@@ -164,8 +164,8 @@ class Autoscale(Command):
 
         The paths are absolute, because the service starts in the home directory.
         """
+        from elasticluster._settings.masking import redact_value
         from elasticluster.config.default import DEFAULT_PATH
-        from elasticluster.config.masking import redact_value
         from elasticluster.config.values import is_database
 
         options = ["-c", str(Path(self.params.config or DEFAULT_PATH).expanduser().absolute())]

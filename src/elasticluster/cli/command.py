@@ -269,7 +269,7 @@ def list_global_options(params: argparse.Namespace) -> list[str]:
     """Return the ``-c`` and ``-s`` options in `params`; passwords are masked."""
     options = ["-c", params.config] if params.config else []
     if params.storage:
-        from elasticluster.config.masking import redact_value
+        from elasticluster._settings.masking import redact_value
 
         options += ["-s", redact_value("", params.storage)]
     return options

@@ -101,7 +101,7 @@ def _format_success(names: Sequence[str], paths: Sequence[str], unsupported: Seq
 
 def _format_section(part: Part) -> str:
     """Format a section, with the source of each value as a comment."""
-    from elasticluster.config.masking import format_config_value
+    from elasticluster._settings.masking import format_config_value
 
     lines = [
         f"{setting.key}={' '.join(format_config_value(setting.value).split())}" for setting in part.settings

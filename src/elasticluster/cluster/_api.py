@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypedDict, Unpack
 
+from elasticluster._settings.masking import redact_value
 from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
 from elasticluster.cluster import Cluster
@@ -21,7 +22,6 @@ from elasticluster.cluster._usage.lookup import find_usage, list_usage
 from elasticluster.cluster._usage.report import Usage
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
-from elasticluster.config.masking import redact_value
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
 from elasticluster.repository._history import sync_history
 from elasticluster.state.history import History

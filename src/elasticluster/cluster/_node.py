@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
 from elasticluster._compat.mapping import DictAccessMixin, alias
 from elasticluster._compat.signatures import accept_image_keyword
+from elasticluster._settings.masking import drop_secrets
 from elasticluster.cluster._arguments import build_spec
-from elasticluster.config.masking import drop_secrets
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterError, InstanceError, NodeNotFound
 from elasticluster.model import ClusterRecord, KeyPair, NodeRecord, SshTarget

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from elasticluster._compat.mapping import DictAccessMixin, alias
 from elasticluster._compat.signatures import StartupTimeout
+from elasticluster._settings.masking import drop_secrets
 from elasticluster.cluster._arguments import check_min_nodes, check_start_failure, parse_timeout
 from elasticluster.cluster._node import Node
-from elasticluster.config.masking import drop_secrets
 from elasticluster.engine.limits.checks import check_values
 from elasticluster.engine.operation import require_provider
 from elasticluster.engine.ports import ClusterStore

@@ -6,9 +6,9 @@ import contextlib
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
+from elasticluster._settings.keys import Key
+from elasticluster._settings.masking import redact_value
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.keys import Key
-from elasticluster.config.masking import redact_value
 from elasticluster.config.template import Template
 from elasticluster.exceptions import ClusterConflict, ConfigurationError
 from elasticluster.model import ClusterRecord, ComponentRef

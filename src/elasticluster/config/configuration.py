@@ -8,18 +8,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Self
 
+from elasticluster._settings.masking import MASK, format_config_value
+from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.counts import Counts
 from elasticluster.config.expand import Sections
-from elasticluster.config.masking import MASK, format_config_value
-from elasticluster.config.problems import (
-    Problem,
-    Report,
-    build_error,
-    closest_match,
-    did_you_mean,
-    sort_problems,
-)
+from elasticluster.config.problems import Problem, Report, build_error, did_you_mean, sort_problems
 from elasticluster.config.providers import is_available
 from elasticluster.config.reader import DEFAULT, Document, Section, config_files, read_files
 from elasticluster.config.resolve import TemplateResolver, check_cloud, check_login, check_overrides

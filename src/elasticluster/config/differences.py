@@ -9,11 +9,17 @@ from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from enum import StrEnum
 
+from elasticluster._settings.masking import (
+    MASK,
+    collect_secrets,
+    format_config_value,
+    is_secret,
+    redact_value,
+)
 from elasticluster._util.hostlist import parse_hosts
 from elasticluster._util.parsing import format_duration, truncate
 from elasticluster.config.clouds import strip_cloud_secrets
 from elasticluster.config.former_users import find_former_users
-from elasticluster.config.masking import MASK, collect_secrets, format_config_value, is_secret, redact_value
 from elasticluster.config.node_storage import merge_node_storage, pair_node_storage
 from elasticluster.config.open_ports import describe_open_ports, merge_open_ports
 from elasticluster.config.template import Template

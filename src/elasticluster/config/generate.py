@@ -10,8 +10,8 @@ from functools import cached_property
 from pathlib import Path
 from pkgutil import resolve_name
 
+from elasticluster._settings.masking import is_secret, redact_value
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.masking import is_secret, redact_value
 from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_MEMORY_MB
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from elasticluster.config.masking import SCRIPT_KEYS, is_secret
+from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
 
 _SHELL_KEYS = SCRIPT_KEYS | {"ansible_command", "ansible_extra_args", "ssh_proxy_command"}
 _COMMENT_RE = re.compile(r"\s([#;])")

@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
 from typing import Literal
 
 from elasticluster._util.parsing import truncate
+from elasticluster._util.spelling import closest_match
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.naming import printable
 
-_MAX_WORD = 60  # longer words get no spelling suggestion
-_MAX_COMPARED = 500  # candidates per spelling suggestion; fuzzy matching is slow
 _MAX_SUGGESTIONS = 100  # spelling suggestions per report
 _TYPO_RATIO = 0.8  # minimum similarity for a name to be treated as a typo
 
@@ -109,17 +107,6 @@ def did_you_mean(word: str, known: Iterable[str]) -> str:
     """Return ``; did you mean 'X'?`` if :func:`closest_match` finds a name, or else an empty string."""
     suggestion = closest_match(word, known)
     return f"; did you mean '{suggestion}'?" if suggestion else ""
-
-
-def closest_match(word: str, known: Iterable[str]) -> str:
-    """Return the closest inexact match for `word` in `known`, or an empty string."""
-    from difflib import get_close_matches
-
-    if len(word) > _MAX_WORD:
-        return ""
-    folded = {name.casefold(): name for name in islice(known, _MAX_COMPARED) if name != word}
-    match = get_close_matches(word.casefold(), folded, n=1)
-    return folded[match[0]] if match else ""
 
 
 def is_typo(word: str, intended: str) -> bool:

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from elasticluster.config.keys import Key
-from elasticluster.config.masking import collect_secrets, is_secret, redact_value
+from elasticluster._settings.keys import Key
+from elasticluster._settings.masking import collect_secrets, is_secret, redact_value
 from elasticluster.model import ClusterRecord, Json, NodeSpec
 
 

@@ -10,7 +10,9 @@ from dataclasses import replace
 from itertools import islice
 
 from elasticluster._compat.cloud_keys import PASSTHROUGH_PROVIDERS
+from elasticluster._settings.keys import Key
 from elasticluster._util.parsing import quote
+from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import (
     LOGIN_NODE_KEYS,
     Values,
@@ -27,10 +29,9 @@ from elasticluster.config.check import (
 )
 from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.expand import Sections
-from elasticluster.config.keys import Key
 from elasticluster.config.node_storage import resolve_node_storage
 from elasticluster.config.open_ports import resolve_open_ports
-from elasticluster.config.problems import Problem, Report, closest_match, did_you_mean
+from elasticluster.config.problems import Problem, Report, did_you_mean
 from elasticluster.config.providers import is_available, load_cloud_keys, resolve_provider
 from elasticluster.config.reader import Entry, Section
 from elasticluster.config.setup_section import SetupSection, find_group_entries

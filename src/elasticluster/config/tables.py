@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from elasticluster.config.keys import Key
+from elasticluster._settings.keys import Key
 
 PROVIDER = Key("provider", "str", required=True, help="cloud provider")
 SETUP_PROVIDER = Key("provider", "str", default="ansible", help="setup provider")

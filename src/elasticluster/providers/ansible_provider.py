@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from elasticluster._compat.setup_provider import GroupList
-from elasticluster.config.keys import Key
+from elasticluster._settings.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.hosts.footprint import Footprint
 from elasticluster.engine.inspection.jobs import JobReport

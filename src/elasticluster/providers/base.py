@@ -9,8 +9,8 @@ from functools import partial
 from typing import Any, Self
 
 from elasticluster._compat.cloud_adapter import LegacyCloudAdapter
+from elasticluster._settings.masking import collect_secrets, mask_secrets, redact_value
 from elasticluster._util.pool import default_workers
-from elasticluster.config.masking import collect_secrets, mask_secrets, redact_value
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import CloudProvider, Created
 from elasticluster.exceptions import CloudProviderError, UnsupportedError

@@ -12,8 +12,8 @@ from pkgutil import resolve_name
 from typing import Any, NamedTuple
 
 from elasticluster._compat.cloud_adapter import filter_arguments
-from elasticluster.config import environment
-from elasticluster.config.keys import Key
+from elasticluster._settings import environment
+from elasticluster._settings.keys import Key
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from elasticluster._settings.masking import MASK
 from elasticluster.config.differences import (
     Difference,
     Disposition,
@@ -11,7 +12,6 @@ from elasticluster.config.differences import (
     differences,
     refine_differences,
 )
-from elasticluster.config.masking import MASK
 from elasticluster.config.template import KindTemplate, Template
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
 

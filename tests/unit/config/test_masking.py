@@ -3,8 +3,7 @@
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.config.keys import Key
-from elasticluster.config.masking import (
+from elasticluster._settings.masking import (
     MASK,
     collect_secrets,
     drop_secrets,
@@ -12,6 +11,7 @@ from elasticluster.config.masking import (
     is_secret,
     redact_value,
 )
+from elasticluster.config.keys import Key
 
 
 @pytest.mark.parametrize(

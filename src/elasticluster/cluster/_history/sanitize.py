@@ -13,8 +13,8 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from urllib.parse import quote
 
-from elasticluster.config.keys import Key
-from elasticluster.config.masking import MASK, collect_secrets, redact_value
+from elasticluster._settings.keys import Key
+from elasticluster._settings.masking import MASK, collect_secrets, redact_value
 from elasticluster.config.redaction import redact_record
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, ComponentRef, Json

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 
-from elasticluster.config.masking import drop_secrets
+from elasticluster._settings.masking import drop_secrets
 from elasticluster.exceptions import StateError
 from elasticluster.model import (
     ClusterRecord,

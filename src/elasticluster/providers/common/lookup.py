@@ -9,7 +9,7 @@ from heapq import nlargest
 from itertools import pairwise
 from typing import Any, Protocol, TypeVar
 
-from elasticluster.config.problems import closest_match
+from elasticluster._util.spelling import closest_match
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import ClassVar
 
-from elasticluster.config.environment import read_fallbacks
+from elasticluster._settings.environment import read_fallbacks
 from elasticluster.exceptions import CredentialsError, VpcError
 from elasticluster.model import NodeSpec
 from elasticluster.providers.common.discovery import Discovery

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from elasticluster.config.keys import Key
+from elasticluster._settings.keys import Key
 from elasticluster.providers.common.keys import (
     CLOSE_TOGETHER,
     NETWORK_IDS,

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from ipaddress import IPv4Network
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._settings.keys import Key
 from elasticluster._util.hostlist import parse_hosts
-from elasticluster.config.keys import Key
 from elasticluster.providers import create_lazy_getattr
 
 if TYPE_CHECKING:

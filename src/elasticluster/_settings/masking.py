@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Mapping
 
-from elasticluster.config.keys import Key
+from elasticluster._settings.keys import Key
 from elasticluster.model import Json
 
 MASK = "********"

@@ -1,0 +1,1 @@
+"""What the configuration and the providers share: key definitions, environment fallbacks and masking."""
