@@ -16,16 +16,15 @@ import pytest
 from tests.support.docs.original import NAMES, PROMISES, RULINGS
 from tests.support.paths import SUPPORT
 
-from elasticluster._compat import keys as legacy_keys
-from elasticluster._compat.cloud_keys import DOCUMENTED
-from elasticluster._compat.roles import GROUP_ALTERNATIVES
-from elasticluster._compat.variables import CHANGED, OLD
 from elasticluster.cli.app import build_parser
 from elasticluster.cli.exit_codes import EXIT_CODES
-from elasticluster.config import tables
+from elasticluster.config import legacy_keys, tables
 from elasticluster.config.keys import Key
+from elasticluster.config.legacy_cloud_keys import DOCUMENTED
 from elasticluster.providers.ansible_provider import SETUP_KEYS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
+from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
+from elasticluster.setup.legacy_variables import CHANGED, OLD
 from elasticluster.setup.systems import catalog
 from elasticluster.setup.variables import known_variables
 

@@ -6,7 +6,7 @@ import os
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.roles import GROUP_ALTERNATIVES
+from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
 
 PLAIN_CLOUD = """
 from elasticluster.config.keys import Key

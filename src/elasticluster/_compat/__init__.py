@@ -1,1 +1,1 @@
-"""Support for the programs, configuration files and stored clusters of ElastiCluster 1.x."""
+"""What the Python API needs to accept the arguments and dictionaries of earlier releases."""

@@ -8,7 +8,6 @@ import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from elasticluster._compat.setup_provider import call_cleanup
 from elasticluster.cluster import _managed
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._history.losses import log_status_losses
@@ -52,6 +51,7 @@ from elasticluster.model import (
 )
 from elasticluster.naming import NodeNamingPolicy, check_node_name
 from elasticluster.providers.base import format_redacted_error
+from elasticluster.providers.legacy_setup import call_cleanup
 from elasticluster.providers.registry import check_storable
 from elasticluster.state.memory import MemoryStore
 

@@ -10,7 +10,6 @@ from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Any, Protocol, Self, cast
 
-from elasticluster._compat.setup_provider import LegacySetupAdapter
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import lock_between_rounds
 from elasticluster.cluster._mirror.client import Mirror
@@ -35,6 +34,7 @@ from elasticluster.model import (
     Report,
 )
 from elasticluster.providers import AbstractCloudProvider
+from elasticluster.providers.legacy_setup import LegacySetupAdapter
 from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.state.codec import plain

@@ -10,10 +10,10 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, TypeAlias
 
-from elasticluster._compat.keys import WITHOUT_EFFECT
 from elasticluster._settings.environment import find_fallbacks
 from elasticluster._settings.keys import Key
 from elasticluster._util.parsing import parse_bool
+from elasticluster.config.legacy_keys import WITHOUT_EFFECT
 from elasticluster.config.problems import Problem, Report, is_typo
 from elasticluster.config.reader import DEFAULT, Entry, Section
 from elasticluster.config.tables import CLOUD_FEATURES, SECTION_BY_KEY

@@ -28,9 +28,9 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
-from elasticluster._compat.keys import INVERTED, RENAMED, RENAMED_SUFFIX
 from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
 from elasticluster._util.parsing import parse_bool
+from elasticluster.config.legacy_keys import INVERTED, RENAMED, RENAMED_SUFFIX
 from elasticluster.config.lint import lint_value
 from elasticluster.config.problems import Problem, did_you_mean
 from elasticluster.config.reader import DEFAULT, Document, Entry, Section

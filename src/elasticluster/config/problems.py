@@ -98,7 +98,7 @@ def build_error(problems: Sequence[Problem], *, hint: str = "") -> Configuration
 
     The error can also be caught as :class:`voluptuous.MultipleInvalid`.
     """
-    from elasticluster._compat.errors import InvalidConfigurationError
+    from elasticluster.config.legacy_errors import InvalidConfigurationError
 
     return InvalidConfigurationError(problems, hint=hint)
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from elasticluster._compat.cloud_keys import DOCUMENTED
-from elasticluster._compat.keys import RENAMED_PROVIDER
 from elasticluster._settings.keys import Key
 from elasticluster.config.check import parse_section
+from elasticluster.config.legacy_cloud_keys import DOCUMENTED
+from elasticluster.config.legacy_keys import RENAMED_PROVIDER
 from elasticluster.config.problems import Report
 from elasticluster.config.reader import Section
 from elasticluster.config.tables import PROVIDER, SETUP_PROVIDER

@@ -9,7 +9,6 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 
-from elasticluster._compat.cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster._settings.keys import Key
 from elasticluster._util.parsing import quote
 from elasticluster._util.spelling import closest_match
@@ -29,6 +28,7 @@ from elasticluster.config.check import (
 )
 from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.expand import Sections
+from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster.config.node_storage import resolve_node_storage
 from elasticluster.config.open_ports import resolve_open_ports
 from elasticluster.config.problems import Problem, Report, did_you_mean

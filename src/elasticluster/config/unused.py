@@ -6,8 +6,8 @@ import contextlib
 import re
 from collections.abc import Iterator
 
-from elasticluster._compat.cloud_keys import DOCUMENTED
-from elasticluster._compat.keys import INVERTED, RENAMED, WITHOUT_EFFECT
+from elasticluster.config.legacy_cloud_keys import DOCUMENTED
+from elasticluster.config.legacy_keys import INVERTED, RENAMED, WITHOUT_EFFECT
 from elasticluster.config.problems import Problem, did_you_mean
 from elasticluster.config.providers import load_cloud_keys
 from elasticluster.config.reader import DEFAULT, Document

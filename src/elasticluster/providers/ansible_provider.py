@@ -8,7 +8,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._compat.setup_provider import GroupList
 from elasticluster._settings.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.hosts.footprint import Footprint
@@ -20,6 +19,7 @@ from elasticluster.engine.scaling.demand import Demand
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
+from elasticluster.providers.legacy_setup import GroupList
 from elasticluster.setup import demand, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
 from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable

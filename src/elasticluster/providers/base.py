@@ -8,7 +8,6 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, Self
 
-from elasticluster._compat.cloud_adapter import LegacyCloudAdapter
 from elasticluster._settings.masking import collect_secrets, mask_secrets, redact_value
 from elasticluster._util.pool import default_workers
 from elasticluster.engine.limits.ports import PowerOffEffect
@@ -17,6 +16,7 @@ from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import ClusterRecord, ImageRequest, Instance, InstanceRequest, NodeSpec
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.errors import run_each
+from elasticluster.providers.legacy_cloud import LegacyCloudAdapter
 
 
 class InitArgumentsMixin:

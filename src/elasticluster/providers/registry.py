@@ -11,7 +11,6 @@ from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Any, NamedTuple
 
-from elasticluster._compat.cloud_adapter import filter_arguments
 from elasticluster._settings import environment
 from elasticluster._settings.keys import Key
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError
@@ -23,6 +22,7 @@ from elasticluster.providers.bundled import CLOUDS as CLOUDS  # noqa: PLC0414 - 
 from elasticluster.providers.bundled import EXTRAS
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.lookup import suggest_names
+from elasticluster.providers.legacy_cloud import filter_arguments
 from elasticluster.providers.recorded import build_stored_arguments, check_token_endpoints, restore_secrets
 
 log = logging.getLogger("elasticluster")

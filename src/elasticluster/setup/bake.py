@@ -10,11 +10,11 @@ from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
 
-from elasticluster._compat.variables import OLD
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.model import Json, SetupResult
 from elasticluster.setup.image_inputs import ImageInputs, list_source_files, load_image_inputs
+from elasticluster.setup.legacy_variables import OLD
 from elasticluster.setup.progress import ProgressEstimator
 from elasticluster.setup.runner import PlaybookRun, play
 from elasticluster.setup.settings import BAKE, PLAYBOOKS, Settings

@@ -14,8 +14,6 @@ from collections.abc import Callable, Collection, Mapping
 from functools import cached_property
 from pathlib import Path
 
-from elasticluster._compat.roles import GROUP_ALTERNATIVES, explain_unbundled_variable, is_unbundled_variable
-from elasticluster._compat.variables import CHANGED, OLD, VALUE_REPLACEMENTS
 from elasticluster._util.parsing import quote, truncate
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
@@ -28,6 +26,12 @@ from elasticluster.setup.custom_playbooks import (
     find_referenced_groups,
     playbook_problem,
 )
+from elasticluster.setup.legacy_roles import (
+    GROUP_ALTERNATIVES,
+    explain_unbundled_variable,
+    is_unbundled_variable,
+)
+from elasticluster.setup.legacy_variables import CHANGED, OLD, VALUE_REPLACEMENTS
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value, known_variables
 

@@ -10,10 +10,10 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._compat.variables import OLD, VALUE_REPLACEMENTS
 from elasticluster._util.parsing import parse_bool, parse_float, parse_int, split_list
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
+from elasticluster.setup.legacy_variables import OLD, VALUE_REPLACEMENTS
 from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, load_yaml
 
 if TYPE_CHECKING:

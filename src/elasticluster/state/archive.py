@@ -17,12 +17,12 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
-from elasticluster._compat.state import is_original, to_record
 from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import check_cluster_name, is_uuid, printable
 from elasticluster.state import codec, formats
 from elasticluster.state.files import KEY, KNOWN_HOSTS
+from elasticluster.state.legacy import is_original, to_record
 from elasticluster.state.unzip import Member, archive_error, read_members
 
 VERSION = 1

@@ -102,7 +102,7 @@ class Snapshots:
             raise FileNotFoundError(path)
         document = formats.parse(data, form, str(path))
         if isinstance(document, dict) and "version" not in document:
-            from elasticluster._compat.state import is_original
+            from elasticluster.state.legacy import is_original
 
             if is_original(document):
                 return self._convert_legacy(name, form, data, document)
@@ -115,7 +115,7 @@ class Snapshots:
         return Snapshot(path, form, version, generation, replaces, uuid, document)
 
     def _convert_legacy(self, name: str, form: str, data: bytes, document: dict[str, Json]) -> Snapshot:
-        from elasticluster._compat.state import to_record
+        from elasticluster.state.legacy import to_record
 
         path = self.path(name, form)
         known_hosts = read_owned(self.directory / f"{name}{KNOWN_HOSTS}") or b""

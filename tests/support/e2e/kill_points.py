@@ -26,13 +26,13 @@ from typing import Any
 
 from requests.sessions import Session
 
-from elasticluster._compat.setup_provider import LegacySetupAdapter
 from elasticluster.engine.events import PhaseEnded, PhaseStarted, TaskStarted
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ports import CloudProvider, SetupProvider
 from elasticluster.main import main
 from elasticluster.providers import registry
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.providers.legacy_setup import LegacySetupAdapter
 
 POLLING = frozenset({"account", "list_instances", "host_keys", "console_output"})
 READING = ("Describe", "Get", "List")  # what actions of EC2 begin with that change nothing

@@ -13,13 +13,12 @@ from importlib.resources import files
 from typing import Any
 
 import elasticluster
-from elasticluster._compat import keys as legacy_keys
-from elasticluster._compat.cloud_keys import DOCUMENTED
-from elasticluster._compat.variables import CHANGED, OLD
 from elasticluster.cli.app import build_parser
-from elasticluster.config import tables
+from elasticluster.config import legacy_keys, tables
+from elasticluster.config.legacy_cloud_keys import DOCUMENTED
 from elasticluster.providers.ansible_provider import SETUP_KEYS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
+from elasticluster.setup.legacy_variables import CHANGED, OLD
 from elasticluster.setup.systems import catalog
 from elasticluster.setup.variables import known_variables
 

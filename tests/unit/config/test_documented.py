@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.cloud_keys import DOCUMENTED, PASSTHROUGH_PROVIDERS
+from elasticluster.config.legacy_cloud_keys import DOCUMENTED, PASSTHROUGH_PROVIDERS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 
 TABLES = {**DOCUMENTED, **{name: cloud_keys(name) for name in CLOUDS}}

@@ -8,9 +8,9 @@ from typing import NamedTuple
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.roles import GROUP_ALTERNATIVES
 from elasticluster.config.configuration import Configuration, Template
 from elasticluster.exceptions import ConfigurationError
+from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
 from elasticluster.setup.systems import catalog
 
 SHARED = """\

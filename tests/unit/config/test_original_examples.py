@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from tests.support.snapshots import contains_value
 
-from elasticluster._compat.roles import GROUP_ALTERNATIVES
 from elasticluster.config.configuration import Configuration
+from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
 
 SETUPS = {
     "cephfs": (

@@ -6,7 +6,7 @@ import pytest
 import voluptuous
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.errors import InvalidConfigurationError
+from elasticluster.config.legacy_errors import InvalidConfigurationError
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
 
 pytestmark = pytest.mark.lowest_versions

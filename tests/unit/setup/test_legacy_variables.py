@@ -10,12 +10,12 @@ from pathlib import Path
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.variables import CHANGED, OLD
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.setup.check import check_setup, iter_variable_warnings
 from elasticluster.setup.inventory import inventory
+from elasticluster.setup.legacy_variables import CHANGED, OLD
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_variables, known_variables
 

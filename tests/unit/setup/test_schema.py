@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster._compat.roles import GROUP_ALTERNATIVES
 from elasticluster.setup.custom_playbooks import find_referenced_groups
+from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import PLAYBOOKS, Settings, custom_playbook
 from elasticluster.setup.systems import catalog

@@ -17,11 +17,11 @@ import pytest
 from tests.support.paths import STATE_SAMPLES
 from tests.support.snapshots import Snapshot
 
-from elasticluster._compat.state import to_record
 from elasticluster.exceptions import ClusterConflict, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeState
 from elasticluster.state import formats
 from elasticluster.state.codec import CURRENT_VERSION
+from elasticluster.state.legacy import to_record
 from elasticluster.state.store import DiskStore
 
 SAMPLES = STATE_SAMPLES / "original"

@@ -10,10 +10,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from elasticluster._compat.power_off import UNDECLARED_RULES
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import build_script_argv, encode_command, isolate
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
+from elasticluster.engine.limits.legacy_rules import UNDECLARED_RULES
 from elasticluster.engine.limits.ports import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
