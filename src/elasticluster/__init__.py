@@ -10,8 +10,8 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from elasticluster._api.clusters import histories, history, load, start, usage, usages, write_bundle
     from elasticluster.cluster import Cluster, ClusterKeptWarning, JobResult, Node, NodeNamingPolicy, Run
-    from elasticluster.cluster._api import histories, history, load, start, usage, usages, write_bundle
     from elasticluster.cluster._usage.report import Job, Usage, UserUsage
     from elasticluster.conf import get_configurator, make_creator
     from elasticluster.providers.ansible_provider import AnsibleSetupProvider
@@ -36,18 +36,18 @@ log = logging.getLogger("elasticluster")
 """The package logger."""
 
 _MODULES = {
-    "start": "cluster._api",
-    "load": "cluster._api",
-    "history": "cluster._api",
-    "histories": "cluster._api",
-    "write_bundle": "cluster._api",
+    "start": "_api.clusters",
+    "load": "_api.clusters",
+    "history": "_api.clusters",
+    "histories": "_api.clusters",
+    "write_bundle": "_api.clusters",
     "Job": "cluster._usage.report",
     "Usage": "cluster._usage.report",
     "UserUsage": "cluster._usage.report",
     "History": "state.history",
     "LogEvent": "state.history",
-    "usage": "cluster._api",
-    "usages": "cluster._api",
+    "usage": "_api.clusters",
+    "usages": "_api.clusters",
     "Cluster": "cluster",
     "ClusterKeptWarning": "cluster",
     "JobResult": "cluster",

@@ -15,10 +15,10 @@ from types import SimpleNamespace
 import pytest
 from tests.simulation.world import create_world
 
+from elasticluster._api import overview
 from elasticluster.cli import status
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster, Node
-from elasticluster.cluster import _overview as overview
 from elasticluster.exceptions import AnsibleError, ClusterLocked, ReadinessError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider

@@ -23,7 +23,7 @@ NOT_CORE = (
     "playbooks/software/roles/*",
 )
 EXCEPTIONS = {
-    "_compat/*": "describes what earlier releases accepted and stored",
+    "*/legacy*.py": "describes what earlier releases accepted and stored",
     "providers/bundled.py": "is the registry of bundled providers",
     "__init__.py": "exports the bundled providers",
     "providers/__init__.py": "suggests a replacement for removed providers",

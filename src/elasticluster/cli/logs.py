@@ -74,7 +74,7 @@ class ShowLogs(Command):
         if params.cluster is None:
             self._list(histories.all())
         elif params.bundle:
-            from elasticluster.cluster._history.bundle import create_bundle
+            from elasticluster._api.bundle import create_bundle
 
             self._catch_up(histories.find(params.cluster))
             with archive_destination(params.bundle) as file:

@@ -6,11 +6,11 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
+from elasticluster._api.overview import Row
 from elasticluster._util.money import format_amount
 from elasticluster.cli.data import identity_data
 from elasticluster.cli.render import format_age, format_short_duration, format_table
 from elasticluster.cluster._costs import has_cost
-from elasticluster.cluster._overview import Row
 from elasticluster.naming import printable
 
 

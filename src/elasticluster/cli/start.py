@@ -100,7 +100,7 @@ class Start(Command):
         return print_verdict(self, report)
 
     def _adopt(self) -> None:
-        from elasticluster.cluster._workflows.adopt import adopt_orphan
+        from elasticluster._api.adopt import adopt_orphan
 
         if cloud := adopt_orphan(self.creator, self.params.cluster, self._name):
             say(f"Cluster `{self._name}` was found on cloud {cloud} and adopted.")

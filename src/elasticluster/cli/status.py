@@ -18,7 +18,7 @@ from elasticluster.model import SET_UP, InstanceState
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._overview import Overview, Row
+    from elasticluster._api.overview import Overview, Row
     from elasticluster.engine.inspection.status import Status
 
 WATCH_INTERVAL = 5  # seconds
@@ -47,7 +47,7 @@ class ShowStatus(Command):
     def execute(self) -> int:
         if self.params.cluster is not None:
             return self._watch_cluster() if self.params.watch else self._print_cluster()
-        from elasticluster.cluster._overview import Overview
+        from elasticluster._api.overview import Overview
 
         overview = Overview(self.creator)
         overview.refresh()

@@ -54,7 +54,7 @@ class ShowUsage(Command):
         output.add_argument("--csv", action="store_true", help="Print CSV.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._usage.lookup import find_usage, list_usage
+        from elasticluster._api.usage import find_usage, list_usage
 
         params, unreadable = self.params, list[str]()
         single = params.cluster is not None

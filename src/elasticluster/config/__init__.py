@@ -1,5 +1,5 @@
 """Parse and validate INI configuration files, reporting every error with its file and line.
 
 `reader` parses the files, `expand` applies interpolation and defaults, and `resolve` combines sections into a
-template. `configuration` ties these steps together, and `creator` builds clusters from the result.
+template. `configuration` ties these steps together.
 """

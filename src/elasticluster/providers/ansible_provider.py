@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from elasticluster._settings.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
@@ -37,9 +37,6 @@ from elasticluster.setup.releases import check_releases
 from elasticluster.setup.runner import configure_nodes, inventory_path
 from elasticluster.setup.settings import MODES, Settings, custom_playbook
 from elasticluster.setup.status import query_statuses
-
-if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
 
 SETUP_KEYS = (
     Key("playbook_path", "path", help="custom playbook to run instead of the bundled one"),
@@ -120,11 +117,11 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
             mode=extra_conf.get("setup_mode") or "auto",
         )
 
-    def setup_cluster(self, cluster: Cluster, extra_args: Sequence[str] = ()) -> bool:
+    def setup_cluster(self, cluster: Any, extra_args: Sequence[str] = ()) -> bool:
         """Configure all nodes of a cluster. This method is idempotent.
 
         Args:
-            cluster: the cluster to configure.
+            cluster: the :class:`elasticluster.cluster.Cluster` to configure.
             extra_args: extra arguments for ``ansible-playbook``.
 
         Returns:
@@ -137,11 +134,11 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         result = self.setup(replace(job, extra_args=(*job.extra_args, *extra_args)), ignore)
         return not result.failures and not result.error
 
-    def resume_cluster(self, cluster: Cluster, extra_args: Sequence[str] = ()) -> bool:
+    def resume_cluster(self, cluster: Any, extra_args: Sequence[str] = ()) -> bool:
         """Configure a cluster after a pause. Equivalent to :meth:`setup_cluster`."""
         return self.setup_cluster(cluster, extra_args)
 
-    def cleanup(self, cluster: Cluster | None = None) -> None:
+    def cleanup(self, cluster: Any = None) -> None:
         """Delete the cluster's saved inventory, if any."""
         path = inventory_path(self._settings, cluster.name) if cluster else None
         if path:

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from elasticluster._compat.config_dict import from_dictionary, to_dictionary
-from elasticluster.config.preflight import find_problems
+from elasticluster.conf._preflight import find_problems
 from elasticluster.model import OpenPorts
 from elasticluster.state.codec import decode, encode
 

@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import TypedDict, Unpack
 
+from elasticluster._api.usage import find_usage, list_usage
 from elasticluster._settings.masking import redact_value
 from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
@@ -18,7 +19,6 @@ from elasticluster.cluster import Cluster
 from elasticluster.cluster._access import StrPath
 from elasticluster.cluster._block import suggest_next_steps
 from elasticluster.cluster._progress import Progress, is_interactive, log_event
-from elasticluster.cluster._usage.lookup import find_usage, list_usage
 from elasticluster.cluster._usage.report import Usage
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
@@ -145,7 +145,7 @@ def write_bundle(
     Raises:
         UsageError: the file exists and `overwrite` is not set, or its directory does not exist.
     """
-    from elasticluster.cluster._history.bundle import create_bundle
+    from elasticluster._api.bundle import create_bundle
 
     session = _Session(config, storage)
     with use_options(session.flags):

@@ -39,15 +39,20 @@ DEFAULT_STORAGE_TYPE = "json"
 _DEFAULT_TIMEOUT = 600
 
 
-def make_creator(configfiles: ConfigFiles, storage_path: str | PathLike[str] | None = None) -> Creator:
+def make_creator(
+    configfiles: ConfigFiles | None = None, storage_path: str | PathLike[str] | None = None
+) -> Creator:
     """Return a :class:`Creator` for one or more configuration files.
 
     For each ``PATH``, ``PATH.d/*.conf`` is also read. Later files take precedence.
 
     Args:
-        configfiles: a path or an iterable of paths.
+        configfiles: a path or an iterable of paths. The default is ``~/.elasticluster/config``, which is
+            created if it does not exist.
         storage_path: overrides the configured storage location.
     """
+    if configfiles is None:
+        return open_creator(None, storage_path, log.info)
     paths = [configfiles] if isinstance(configfiles, (str, PathLike)) else list(configfiles)
     return Creator(lambda: Configuration.read(*(fspath(path) for path in paths)), storage_path)
 
@@ -281,7 +286,7 @@ class Creator:
 
     def problems(self, template: str | None = None) -> list[Problem]:
         """Validate one template or the whole configuration, including required files and programs."""
-        from elasticluster.config.preflight import find_problems
+        from elasticluster.conf._preflight import find_problems
 
         return find_problems(self.configuration, template)
 
@@ -295,7 +300,7 @@ class Creator:
         Raises:
             ConfigurationError: a check failed. The message lists every error.
         """
-        from elasticluster.config.preflight import check_record
+        from elasticluster.conf._preflight import check_record
 
         record = cluster if isinstance(cluster, ClusterRecord) else cluster.record
         check_record(self.configuration, record, configure=configure)

@@ -23,7 +23,7 @@ from elasticluster.state.history import EVIDENCE, History
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
-    from elasticluster.config.creator import Creator
+    from elasticluster.conf._creator import Creator
 
 _PACKAGES = ("elasticluster", "ansible-core", "paramiko")
 

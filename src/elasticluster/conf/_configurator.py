@@ -10,8 +10,8 @@ from os import PathLike
 from typing import Any, Self
 
 from elasticluster._compat.config_dict import from_dictionary, to_dictionary
+from elasticluster.conf._creator import DEFAULT_STORAGE_PATH, ConfigFiles, Creator, make_creator
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.creator import DEFAULT_STORAGE_PATH, ConfigFiles, Creator, make_creator
 from elasticluster.config.default import DEFAULT_PATH
 from elasticluster.config.problems import Position, Problem, build_error
 
