@@ -8,16 +8,16 @@ requires a new entry in :data:`MIGRATIONS`.
 from __future__ import annotations
 
 import contextlib
-import types
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from copy import deepcopy
 from dataclasses import fields, is_dataclass
 from enum import StrEnum
-from functools import cache, partial
+from functools import cache
 from math import isfinite
-from typing import Any, Literal, TypeAlias, Union, cast, get_args, get_origin, get_type_hints
+from typing import Any, TypeAlias, cast, get_type_hints
 
+from elasticluster._util.decoding import TYPE_NAMES, Decoders, WrongTypeError
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, Json, KindHistory, RunRecord, VolumeSpec
 from elasticluster.naming import printable
@@ -89,9 +89,9 @@ def _move_extra(
     if isinstance(extra, dict):
         upgraded["extra"] = extra = dict(extra)
         for key, _, convert in keys:
-            with contextlib.suppress(KeyError, TypeError, ValueError, _WrongTypeError):
+            with contextlib.suppress(KeyError, TypeError, ValueError, WrongTypeError):
                 value = convert(extra[key]) if convert else extra[key]
-                _build_decoder(hints[key])(value, key)
+                _DECODERS[hints[key]](value, key)
                 upgraded[key] = value
                 del extra[key]
     return upgraded
@@ -151,8 +151,7 @@ OLDEST_WRITABLE_VERSION = 5
 
 _VERSION_LIMIT = 1 << 31  # larger integers may be too long to print
 
-_Decoder: TypeAlias = Callable[[Json, str], Any]
-"""Decodes a JSON value; the second argument is its path, for error messages."""
+_DECODERS = Decoders(exact=True)
 
 
 def encode(cluster: ClusterRecord, version: int = CURRENT_VERSION) -> dict[str, Json]:
@@ -176,8 +175,8 @@ def decode(document: Json, source: str) -> ClusterRecord:
     try:
         for migrate in MIGRATIONS[version - 1 :] if isinstance(cluster, dict) else ():
             cluster = migrate(cluster)
-        record = cast("ClusterRecord", _build_record_decoder(ClusterRecord)(cluster, "cluster"))
-    except _WrongTypeError as exc:
+        record = cast("ClusterRecord", _DECODERS[ClusterRecord](cluster, "cluster"))
+    except WrongTypeError as exc:
         raise corrupt(source, str(exc)) from exc
     duplicates = [name for name, count in Counter(node.name for node in record.nodes).items() if count > 1]
     if duplicates:
@@ -190,7 +189,7 @@ def read_version(document: Json, source: str) -> int:
     version = document.get("version") if type(document) is dict else None
     if type(version) is not int or not 1 <= version < _VERSION_LIMIT:
         if type(version) in (str, float):
-            raise corrupt(source, f"version: expected an integer, found {_TYPE_NAMES[type(version)]}")
+            raise corrupt(source, f"version: expected an integer, found {TYPE_NAMES[type(version)]}")
         raise corrupt(source, "the version field is missing or invalid")
     if version > CURRENT_VERSION:
         raise StateError(
@@ -243,89 +242,3 @@ def _check_key(key: Any, where: str) -> str:
 @cache
 def _field_names(kind: type) -> tuple[str, ...]:
     return tuple(field.name for field in fields(kind))
-
-
-class _WrongTypeError(Exception):
-    """A document value does not match the type of its record field."""
-
-
-@cache
-def _build_record_decoder(kind: type) -> _Decoder:
-    hints = get_type_hints(kind)
-    decoders = {name: _build_decoder(hints[name]) for name in _field_names(kind)}
-
-    def decode_record(value: Json, where: str) -> Any:
-        _check_type(dict, value, where)
-        if value.keys() != decoders.keys():
-            parts = (("missing", decoders.keys() - value), ("unknown", value.keys() - decoders))
-            problems = [f"{label}: {', '.join(sorted(names))}" for label, names in parts if names]
-            raise _WrongTypeError(f"{where}: {'; '.join(problems)}")
-        return kind(**{name: decoder(value[name], f"{where}.{name}") for name, decoder in decoders.items()})
-
-    return decode_record
-
-
-def _build_decoder(hint: Any) -> _Decoder:
-    origin, args = get_origin(hint), get_args(hint)
-    if origin in (Union, types.UnionType):
-        inner = _build_decoder(args[0])
-        return lambda value, where: None if value is None else inner(value, where)
-    if origin in (tuple, list):
-        return partial(_decode_sequence, origin, _build_decoder(args[0]))
-    if origin is Literal:
-        return partial(_decode_choice, {name: name for name in args})
-    if origin in (Mapping, dict):
-        return partial(_decode_mapping, _build_decoder(args[1]))
-    return _build_simple_decoder(hint)
-
-
-def _build_simple_decoder(hint: Any) -> _Decoder:
-    if hint is Any:
-        return lambda value, _where: value
-    if is_dataclass(hint):
-        return _build_record_decoder(cast("type", hint))
-    if issubclass(hint, StrEnum):
-        return partial(_decode_choice, {member.value: member for member in hint})
-    return _decode_float if hint is float else partial(_check_type, hint)
-
-
-def _decode_sequence(kind: type, inner: _Decoder, value: Json, where: str) -> Any:
-    _check_type(list, value, where)
-    return kind([inner(item, f"{where}[{index}]") for index, item in enumerate(value)])
-
-
-def _decode_mapping(inner: _Decoder, value: Json, where: str) -> dict[str, Any]:
-    _check_type(dict, value, where)
-    return {name: inner(item, f"{where}.{name}") for name, item in value.items()}
-
-
-def _decode_choice(choices: Mapping[str, str], value: Json, where: str) -> str:
-    if _check_type(str, value, where) not in choices:
-        raise _WrongTypeError(f"{where}: expected one of {', '.join(choices)}, found '{value}'")
-    return choices[value]
-
-
-def _decode_float(value: Json, where: str) -> float:
-    if type(value) is not int:  # a manually edited file may have 600 for 600.0
-        _check_type(float, value, where)
-        if not isfinite(value):
-            raise _WrongTypeError(f"{where}: expected a finite number")
-    return float(value)
-
-
-_TYPE_NAMES = {
-    dict: "a mapping",
-    list: "a list",
-    str: "a string",
-    int: "an integer",
-    float: "a number",
-    bool: "a boolean",
-    type(None): "null",
-}
-
-
-def _check_type(kind: type, value: Json, where: str) -> Json:
-    """Check a value's exact type. The error omits the value, which may be a secret."""
-    if type(value) is not kind:
-        raise _WrongTypeError(f"{where}: expected {_TYPE_NAMES[kind]}, found {_TYPE_NAMES[type(value)]}")
-    return value
