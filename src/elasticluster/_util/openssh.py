@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from types import MappingProxyType
 
 from elasticluster._util.proxy import translate_for_openssh
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 
@@ -54,7 +56,7 @@ def settings(
     if target.proxy_command:
         result["ProxyCommand"] = translate_for_openssh(target)
     elif target.via:
-        result["ProxyCommand"] = _build_proxy_command(target.via, known_hosts, gateway_settings)
+        result["ProxyCommand"] = build_proxy_command(target.via, known_hosts, gateway_settings)
     return result
 
 
@@ -74,6 +76,42 @@ def connection_options(
     return [*NO_FILES, *given, *generated]
 
 
+def build_ssh_options(
+    target: SshTarget, known_hosts: str, extra_settings: Mapping[str, str], given: Sequence[str] = ()
+) -> list[str]:
+    """Return an ``ssh`` command line up to the destination, as programs such as rsync take it."""
+    return ["ssh", *connection_options(target, known_hosts, extra_settings, given)]
+
+
+def build_ssh_argv(
+    target: SshTarget,
+    known_hosts: str,
+    extra_settings: Mapping[str, str] = NOTHING,
+    command: RemoteCommand | None = None,
+    *,
+    program: str = "",
+    given: Sequence[str] = (),
+    gateway_settings: Mapping[str, str] | None = None,
+) -> list[str]:
+    """Return the command line that connects to a node.
+
+    Args:
+        program: a replacement for ``ssh``.
+        given: options that take precedence over all settings.
+        gateway_settings: the settings for the connection to the gateway; by default, `extra_settings`.
+    """
+    if target.via and gateway_settings is not None:
+        proxy = build_proxy_command(target.via, known_hosts, gateway_settings)
+        extra_settings = {**extra_settings, "ProxyCommand": proxy}
+    default, *arguments = build_ssh_options(target, known_hosts, extra_settings, given)
+    return [program or default, *arguments, destination(target), *([command.encode()] if command else [])]
+
+
+def share(socket: Path | str) -> dict[str, str]:
+    """Return the settings that use a master's connection. If it has closed, ``ssh`` opens its own."""
+    return {"ControlMaster": "no", "ControlPath": quote_path(str(socket))}
+
+
 def options(values: Mapping[str, str]) -> list[str]:
     return [word for name, value in values.items() for word in ("-o", f"{name}={value}")]
 
@@ -82,7 +120,7 @@ def destination(target: SshTarget) -> str:
     return f"{target.user}@{target.host}"
 
 
-def _build_proxy_command(gateway: SshTarget, known_hosts: str, extra_settings: Mapping[str, str]) -> str:
+def build_proxy_command(gateway: SshTarget, known_hosts: str, extra_settings: Mapping[str, str]) -> str:
     """Return the proxy command that goes through a gateway.
 
     ``ProxyJump`` cannot set the gateway's identity file, known_hosts file or host key alias.

@@ -10,13 +10,15 @@ import base64
 import re
 import shlex
 import zlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 _NODELIB = "elasticluster.playbooks.nodelib"
 _IMPORT_RE = re.compile(r"(?m)^from (elasticluster\.playbooks\.[\w.]+) import ")
 _PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _MARKER = "--elasticluster-output--"
+_ACTIVE_FLAG = "elasticluster-active"  # the idle monitor looks for it in the command line
 _RESET = r"""
 [ ! -r /etc/environment ] || while read -r line; do
   name=${line%%=*} value=${line#*=}; value=${value#["'"\"]}; value=${value%["'"\"]}
@@ -32,6 +34,25 @@ for name, path, source in {modules!r}:
     sys.argv[0] = path
     exec(compile(source, path, "exec"), vars(sys.modules.setdefault(name, type(sys)(name))))
 """
+
+
+class RemoteCommand(NamedTuple):
+    """A program to run on a node.
+
+    Attributes:
+        argv: the program and its arguments, which no shell interprets.
+        root: whether to run it as root.
+        active: whether it counts as activity, which prevents an idle pause.
+    """
+
+    argv: Sequence[str]
+    root: bool = False
+    active: bool = False
+
+    def encode(self) -> str:
+        """Return the line for the login shell."""
+        line = encode_command(self.argv, root=self.root)
+        return f"{line} {_ACTIVE_FLAG}" if self.active else line
 
 
 def isolate(argv: Iterable[str]) -> list[str]:
@@ -75,7 +96,7 @@ def encode_command(argv: Iterable[str], *, root: bool = False) -> str:
     """
     sudo = '$([ "$(/usr/bin/id -u)" = 0 ] || echo /usr/bin/sudo -n) ' if root else ""
     script = f"echo {_MARKER}; {sudo}{shlex.join(argv)}; status=$?; echo {_MARKER}; exit $status"
-    encoded = base64.b64encode(script.encode()).decode()
+    encoded = base64.b64encode(script.encode(errors="surrogateescape")).decode()
     return f"""exec /bin/sh -c 'eval "$({_PATH}; echo $1 | base64 -d)"' sh {encoded}"""
 
 

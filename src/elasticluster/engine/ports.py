@@ -12,6 +12,7 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.events import Listener
 from elasticluster.engine.inspection.systems import Ask, StoredData, SystemStatus
 from elasticluster.engine.scaling.demand import Demand
@@ -369,8 +370,10 @@ class SshProber(Protocol):
     def write_known_hosts(self, cluster: ClusterRecord, path: str) -> None:
         """Atomically write all pinned host keys, listed under each node's name and current address."""
 
-    def output(self, target: SshTarget, command: str, seconds: float) -> str:
-        """Run a shell command on a node, with a timeout of `seconds`, and return its standard output.
+    def output(self, target: SshTarget, command: RemoteCommand | str, seconds: float) -> str:
+        """Run a command on a node, with a timeout of `seconds`, and return its standard output.
+
+        A string is a line for the login shell, and its output includes whatever that shell prints.
 
         Raises:
             ReadinessError: the login or the command failed or timed out.

@@ -8,12 +8,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from elasticluster._util.pool import run_all
-from elasticluster.exceptions import ReadinessError
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.model import ClusterRecord, Failure, Layer, ProbeResult, SshTarget
 from elasticluster.ssh.connection import Connection, SshError
 from elasticluster.ssh.hostkeys import write_known_hosts
 from elasticluster.ssh.login import authenticate, host_key, load_key, run_command, session
-from elasticluster.ssh.tunnel import logged_in, open_connections
+from elasticluster.ssh.runner import Runner
+from elasticluster.ssh.tunnel import open_connections
 
 if TYPE_CHECKING:
     import paramiko
@@ -27,7 +28,10 @@ _MAX_PROXIES = 10  # by default, sshd starts dropping connections once ten are u
 
 
 class ParamikoProber:
-    """Checks whether nodes accept SSH logins."""
+    """Checks whether nodes accept SSH logins, with Paramiko, and passes the engine's commands to a runner."""
+
+    def __init__(self, runner: Runner | None = None) -> None:
+        self._runner = runner or Runner()
 
     def probe(self, targets: Sequence[SshTarget]) -> Mapping[str, ProbeResult]:
         """Try to log in to each target once, concurrently.
@@ -54,20 +58,9 @@ class ParamikoProber:
         """Write the pinned keys of all nodes; see :func:`.hostkeys.write_known_hosts`."""
         write_known_hosts(cluster, path)
 
-    def output(self, target: SshTarget, command: str, seconds: float) -> str:
-        """Run a shell command on a node, without a terminal and without input; return its standard output."""
-        try:
-            with logged_in(target) as transport:
-                result = run_command(transport, command, seconds)
-        except SshError as exc:
-            raise ReadinessError(f"node {target.name}: {exc.failure.message}") from exc
-        if result is None:
-            raise ReadinessError(f"node {target.name} did not respond within {seconds:g} s")
-        if result.returncode:
-            errors = result.stderr.decode(errors="replace").strip().splitlines()
-            reason = errors[-1].strip() if errors else f"exit status {result.returncode}"
-            raise ReadinessError(f"node {target.name}: {reason}")
-        return result.stdout.decode(errors="replace")
+    def output(self, target: SshTarget, command: RemoteCommand | str, seconds: float) -> str:
+        """Run a command on a node; see :meth:`Runner.output`."""
+        return self._runner.output(target, command, seconds)
 
 
 def presents_pinned_key(target: SshTarget) -> bool:

@@ -1,0 +1,246 @@
+"""Run commands on nodes. Every call has a limit on its time and on the size of its reply."""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import os
+import time
+import weakref
+from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager
+from typing import IO, Any, NamedTuple, Self
+
+from elasticluster._util.openssh import NOTHING
+from elasticluster._util.remote import RemoteCommand, extract_output
+from elasticluster.exceptions import UsageError
+from elasticluster.model import SshTarget
+from elasticluster.ssh.errors import (
+    CommandFailedError,
+    ConnectionLostError,
+    NoResponseError,
+    ReplyTooLargeError,
+)
+from elasticluster.ssh.master import Master
+from elasticluster.ssh.multiplexing import Channel
+from elasticluster.ssh.pool import Pool
+
+MAX_REPLY = 2**26  # bytes
+
+_MAX_ERRORS = 2**16  # bytes of standard error that are kept, from its end
+_MAX_COMMAND = 2**17 - 1  # bytes; Linux's limit for one argument, which is how sshd passes it to the shell
+_BUFFER_SIZE = 2**16
+
+
+class Reply(NamedTuple):
+    """The result of a command. `stderr` holds only the end of a long text."""
+
+    status: int
+    stdout: str
+    stderr: str
+
+
+class Runner:
+    """Runs commands over shared OpenSSH connections, which are verified against the targets' pinned keys.
+
+    It connects on first use, is safe in threads and forked processes, and never starts a command twice. A
+    command is a :class:`RemoteCommand`, or a line for the login shell. Failures are subclasses of
+    :class:`~elasticluster.ssh.errors.RemoteError`. Time limits apply once the command has started; logging in
+    has its own.
+
+    Args:
+        interactive: whether OpenSSH may prompt on the terminal.
+    """
+
+    def __init__(self, *, interactive: bool = False) -> None:
+        self._pool = Pool(interactive=interactive)
+        weakref.finalize(self, self._pool.close)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_details: object) -> None:
+        self.close()
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Runner, ()  # a copy has its own connections
+
+    def close(self) -> None:
+        """Close the connections, each once its commands have ended. Later commands log in again."""
+        self._pool.close()
+
+    def output(self, target: SshTarget, command: RemoteCommand | str, timeout: float) -> str:
+        """Run a command that must succeed, and return its standard output."""
+        status, stdout, stderr = self.run(target, command, timeout=timeout)
+        if status:
+            reason = stderr.strip().rpartition("\n")[2].strip() or f"exit status {status}"
+            raise CommandFailedError(target.name, reason, status)
+        return stdout
+
+    def run(
+        self,
+        target: SshTarget,
+        command: RemoteCommand | str,
+        *,
+        timeout: float,
+        stdin: bytes | IO[bytes] = b"",
+        limit: int = MAX_REPLY,
+    ) -> Reply:
+        """Run a command to its end, for at most `timeout` seconds and `limit` bytes of output."""
+        source = io.BytesIO(stdin) if isinstance(stdin, bytes) else stdin
+        with self.start(target, command) as channel:
+            stream = _Stream(target.name, channel, timeout, limit, is_deadline=True)
+            with contextlib.suppress(BrokenPipeError):  # the exit status explains it
+                while data := source.read(_BUFFER_SIZE):
+                    stream.write(data)
+            channel.close_input()
+            stdout = stream.readall().decode(errors="replace")
+            text = stdout if isinstance(command, str) else extract_output(stdout)
+            return Reply(stream.wait(), text, channel.errors.decode(errors="replace"))
+
+    @contextlib.contextmanager
+    def open(
+        self, target: SshTarget, command: RemoteCommand | str, *, silence: float | None, limit: int | None
+    ) -> Iterator[Session]:
+        """Start a command for a dialogue or a transfer.
+
+        Args:
+            silence: the seconds that reading, writing or waiting may take without any progress. None is only
+                for work that the user has requested and can interrupt, and whose steps may take any time.
+            limit: the bytes of output in all. None is only for the contents of files, or if the caller limits
+                each read.
+        """
+        with self.start(target, command) as channel:
+            session = Session(_Stream(target.name, channel, silence, limit, is_deadline=False))
+            try:
+                yield session
+            finally:
+                session.stdin.raw.close()  # discard what is buffered
+
+    def start(
+        self, target: SshTarget, command: RemoteCommand | str, environment: Mapping[str, str] = NOTHING
+    ) -> AbstractContextManager[Channel]:
+        """Start a command without any limits, which only the user's own command may do."""
+        line = os.fsencode(command if isinstance(command, str) else command.encode())
+        if len(line) > _MAX_COMMAND or b"\0" in line:
+            problem = "it contains a null character" if b"\0" in line else "it is too long"
+            raise UsageError(f"Cannot run the command: {problem}.", hint="Pass data as `input`.")
+        return self._pool.start(target, line, environment)
+
+    def connect(self, target: SshTarget) -> AbstractContextManager[Master]:
+        """Log in if necessary, and reserve one session on the connection for another program."""
+        return self._pool.reserve(target)
+
+    def keep_until_exit(self) -> None:
+        """Leave the connections to the program that is about to replace this one with ``exec``."""
+        self._pool.keep_until_exit()
+
+
+class Session:
+    """The streams of a running command.
+
+    Attributes:
+        stdin: its input. Closing it sends the end of file. Raises BrokenPipeError if the command has ended.
+        stdout: its output, with whatever the login shell prints. It also ends if the connection is lost.
+    """
+
+    def __init__(self, stream: _Stream) -> None:
+        self._stream = stream
+        self.stdin = io.BufferedWriter(_Input(stream), _BUFFER_SIZE)
+        self.stdout = io.BufferedReader(stream, _BUFFER_SIZE)
+
+    @property
+    def stderr(self) -> str:
+        """The end of the standard error so far."""
+        return self._stream.channel.errors.decode(errors="replace")
+
+    def wait(self) -> int:
+        """Discard the remaining output, and return the exit status."""
+        return self._stream.wait()
+
+    def close(self) -> None:
+        """Leave the session. This is safe in another thread, and wakes one that is waiting."""
+        self._stream.channel.close()
+
+
+class _Stream(io.RawIOBase):
+    """Reads from and writes to a channel, and enforces the limits."""
+
+    def __init__(
+        self, node: str, channel: Channel, seconds: float | None, limit: int | None, *, is_deadline: bool
+    ) -> None:
+        self.channel = channel
+        self._node, self._seconds, self._limit, self._is_deadline = node, seconds, limit, is_deadline
+        self._since, self._consumed = time.monotonic(), 0
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        output = self._await_output()
+        size = min(len(buffer), len(output))
+        buffer[:size] = output[:size]
+        self._consume(size)
+        return size
+
+    def write(self, data: Any) -> int:
+        rest = memoryview(data)
+        while rest:
+            self._restart_silence()
+            while not (sent := self._exchange(rest)):
+                if self.channel.ended:
+                    raise BrokenPipeError
+            rest = rest[sent:]
+        return len(data)
+
+    def wait(self) -> int:
+        while output := self._await_output():
+            self._consume(len(output))
+        if self.channel.status is None:
+            raise ConnectionLostError(self._node, "the connection was lost, or the command was killed")
+        return self.channel.status
+
+    def _await_output(self) -> bytearray:
+        self._restart_silence()
+        while not (self.channel.output or self.channel.ended):
+            self._exchange()
+        return self.channel.output
+
+    def _consume(self, size: int) -> None:
+        del self.channel.output[:size]
+        self._consumed += size
+
+    def _restart_silence(self) -> None:
+        if not self._is_deadline:
+            self._since = time.monotonic()
+
+    def _exchange(self, data: bytes | memoryview = b"") -> int:
+        channel = self.channel
+        remaining = None if self._seconds is None else self._since + self._seconds - time.monotonic()
+        if remaining is not None and remaining <= 0:
+            raise NoResponseError(self._node, f"did not respond within {self._seconds:g} s")
+        sent = channel.exchange(remaining, data, read=len(channel.output) <= (self._limit or MAX_REPLY))
+        del channel.errors[:-_MAX_ERRORS]
+        if self._limit is not None and self._consumed + len(channel.output) > self._limit:
+            raise ReplyTooLargeError(self._node, f"sent more than {self._limit:,} bytes")
+        return sent
+
+
+class _Input(io.RawIOBase):
+    def __init__(self, stream: _Stream) -> None:
+        self._stream, self._failed = stream, False
+
+    def writable(self) -> bool:
+        return True
+
+    def write(self, data: Any) -> int:
+        if self._failed:  # closing the buffer writes again, which must not wait or replace the error
+            return len(data)
+        self._failed = True
+        size = self._stream.write(data)
+        self._failed = False
+        return size
+
+    def close(self) -> None:
+        self._stream.channel.close_input()
+        super().close()
