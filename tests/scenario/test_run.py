@@ -196,11 +196,12 @@ def test_waiting_job_is_cancelled_only_if_it_cannot_start(state, step, cancelled
     def call(verb, **args):
         if verb == "cancel":
             reasons.append(args["reason"])
-        outcome = {"codes": {"0": 0}, "total": 1, "error": "".join(reasons)}
+        outcome = {"codes": {"0": 0}, "total": 1, "error": "".join(reasons), "outside": []}
         return {
             "state": {"state": state, "reason": "SomeReason"},
             "started": step * run.clock.time,
             "output": {},
+            "lists_jobs": False,
             "outcome": outcome if reasons or run.clock.time > 3600 else None,
         }
 
@@ -229,7 +230,10 @@ def test_job_waits_for_new_nodes_unless_launches_keep_failing(
             "state": {"state": "finished" if finished else "stalled"},
             "started": 0,
             "output": {},
-            "outcome": {"codes": {"0": 0}, "total": 1, "error": "".join(reasons)} if finished else None,
+            "lists_jobs": False,
+            "outcome": {"codes": {"0": 0}, "total": 1, "error": "".join(reasons), "outside": []}
+            if finished
+            else None,
         }
 
     run.call = call

@@ -61,7 +61,8 @@ class Runs:
         if verb == "follow":
             self.script.on_poll(self._record)
         error = DisconnectedError if self.script.disconnects else ClusterError
-        return site.call(f"node run {verb}", lambda: self._serve(remote, verb, args, write, read), error)
+        serve = functools.partial(self._serve, remote, verb, args, write, read)
+        return remote.decode(verb, site.call(f"node run {verb}", serve, error))
 
     def _serve(self, remote, verb, args, write, read):
         stdin, stdout = io.BytesIO(), io.BytesIO()
@@ -82,7 +83,7 @@ class Runs:
             os.environ["HOME"] = outer
         self._let_watchers_finish()
         stdout.seek(0)
-        reply = json.loads(stdout.readline().removeprefix(agent.REPLY))
+        reply = stdout.readline().removeprefix(agent.REPLY)
         if read:
             read(stdout)
         return reply

@@ -74,11 +74,11 @@ class Decoders:
         origin, args = get_origin(hint), get_args(hint)
         if origin is Literal:
             return partial(_decode_choice, {name: name for name in args})
+        if origin is Annotated:  # nested annotations are flattened, and the inner ones may be a scalar
+            return partial(_decode_annotated, self[Annotated[args[:-1]] if args[2:] else args[0]], args[-1])
         first = self[args[0]]
         if origin in (Union, types.UnionType):
             return lambda value, where: None if value is None else first(value, where)
-        if origin is Annotated:
-            return partial(_decode_annotated, first, args[1:])
         if origin in (Mapping, dict):
             return partial(_decode_mapping, first, self[args[1]])
         if origin is tuple and args[-1] is not ...:
@@ -155,11 +155,9 @@ def _decode_choice(choices: Mapping[str, str], value: Json, where: str) -> str:
     return choices[value]
 
 
-def _decode_annotated(inner: Decoder, steps: Sequence[Callable[[Any], Any]], value: Json, where: str) -> Any:
+def _decode_annotated(inner: Decoder, convert: Callable[[Any], Any], value: Json, where: str) -> Any:
     value = inner(value, where)
     try:
-        for step in steps:
-            value = step(value)
+        return convert(value)
     except ValueError as error:
         raise WrongTypeError(where, str(error)) from error
-    return value

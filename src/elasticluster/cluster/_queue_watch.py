@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import contextlib
-import json
 import logging
 import threading
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.replies import ReplyError, decode_reply
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.scaling.demand import QueueFiles
@@ -32,6 +32,10 @@ _MIN_COST = 5  # seconds of that budget that even a quick check uses
 _CREDIT = 30  # seconds of that budget that may be used in advance
 
 _log = logging.getLogger(__name__)
+
+
+class _Watched(TypedDict):
+    changed: bool
 
 
 class QueueWatch:
@@ -120,7 +124,7 @@ class FileWatch:
                         _log.debug("The watch on %s has ended: %r", target.name, result and result.stderr)
                         return
                     output = extract_output(result.stdout.decode(errors="replace"))
-                    if json.loads(output) == {"changed": True}:
+                    if decode_reply(_Watched, output, node=target.name, request="the queue watch")["changed"]:
                         self.changed = True
-        except (SshError, OSError, ValueError) as error:
+        except (SshError, OSError, ReplyError) as error:
             _log.debug("Cannot watch the queue on %s: %s", target.name, error)

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Mapping
+from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any, TypeAlias, TypeVar
 
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.replies import Flag, Line, decode_reply
 from elasticluster.engine.inspection.systems import Ask, Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord
@@ -19,9 +20,54 @@ from elasticluster.setup.members import list_stored_data
 from elasticluster.setup.settings import PLAYBOOKS, Settings
 from elasticluster.setup.systems import System
 
+T = TypeVar("T")
+
 _DISKS = "disk space"
 _MAX_QUERIES = 8  # sshd on a gateway drops logins beyond ten at once
 _UNKNOWN = Worker(state="missing", usable=False, reason="not registered with the controller")
+
+
+def _to_integer(value: Any) -> int:
+    try:
+        return int(value)
+    except (TypeError, ValueError, OverflowError):
+        raise ValueError("expected an integer") from None
+
+
+Integer: TypeAlias = Annotated[Any, _to_integer]
+"""A script may pass on a number as the scheduler prints it, in a string."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Worker:
+    state: Line
+    usable: Flag
+    reason: Line = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Partition:
+    name: Line
+    state: Line
+    running: Integer = 0
+    pending: Integer = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Status:
+    """The output of a status script. ``docs/roles.md`` describes it."""
+
+    workers: Mapping[Line, _Worker] = field(default_factory=dict)
+    partitions: tuple[_Partition, ...] = ()
+    problems: tuple[Line, ...] = ()
+    notes: tuple[Line, ...] = ()
+
+
+@dataclass(frozen=True, kw_only=True)
+class _SchedulerStatus(_Status):
+    """A bundled scheduler always lists its workers, so an empty report does not mean that it is idle."""
+
+    workers: Mapping[Line, _Worker] = field()
 
 
 def query_statuses(settings: Settings, cluster: ClusterRecord, run_remote: Ask) -> tuple[SystemStatus, ...]:
@@ -56,15 +102,23 @@ def _query_status(
     system: System, script: Path, groups: Mapping[str, Collection[str]], run_remote: Ask
 ) -> SystemStatus:
     workers = [name for group in system.runs_jobs for name in groups[group]]
+    kind = _SchedulerStatus if system.runs_jobs and script.is_relative_to(PLAYBOOKS) else _Status
     problem = "no controller node"
     for node in groups[system.answers]:  # fall back to the next node if one is unreachable
         try:
-            return _parse_status(system, json.loads(run_script(run_remote, node, script)), workers)
+            status = query_script(kind, run_remote, node, script)
         except ReadinessError as error:
             problem = error.message
-        except (ValueError, TypeError, KeyError, AttributeError) as error:
-            problem = f"{script} printed invalid status JSON: {error}"
-            break
+            continue
+        reported = {name: Worker(**asdict(worker)) for name, worker in status.workers.items()}
+        return SystemStatus(
+            name=system.name,
+            kind=system.kind,
+            workers={**dict.fromkeys(workers, _UNKNOWN), **reported},
+            partitions=tuple(Partition(**asdict(partition)) for partition in status.partitions),
+            problems=status.problems,
+            notes=status.notes,
+        )
     return SystemStatus(name=system.name, kind=system.kind, error=problem)
 
 
@@ -77,31 +131,6 @@ def run_script(run_remote: Ask, node: str, script: Path, *args: object, root: bo
     return extract_output(run_remote(node, encode_command(argv, root=root)))
 
 
-def _parse_status(system: System, output: Mapping[str, Any], workers: Collection[str]) -> SystemStatus:
-    """Parse the output of a status script. See ``docs/roles.md`` for the format."""
-    reported = {name: _parse_worker(worker) for name, worker in output.get("workers", {}).items()}
-    return SystemStatus(
-        name=system.name,
-        kind=system.kind,
-        workers={**dict.fromkeys(workers, _UNKNOWN), **reported},
-        partitions=tuple(_parse_partition(item) for item in output.get("partitions", ())),
-        problems=tuple(printable(str(item)) for item in output.get("problems", ())),
-        notes=tuple(printable(str(item)) for item in output.get("notes", ())),
-    )
-
-
-def _parse_worker(output: Mapping[str, Any]) -> Worker:
-    return Worker(
-        state=printable(str(output["state"])),
-        usable=bool(output["usable"]),
-        reason=printable(str(output.get("reason", ""))),
-    )
-
-
-def _parse_partition(output: Mapping[str, Any]) -> Partition:
-    return Partition(
-        name=printable(str(output["name"])),
-        state=printable(str(output["state"])),
-        running=int(output.get("running", 0)),
-        pending=int(output.get("pending", 0)),
-    )
+def query_script(kind: type[T], ask: Ask, node: str, script: Path, *args: object, root: bool = False) -> T:
+    """Like :func:`run_script`, but decode the output as `kind`."""
+    return decode_reply(kind, run_script(ask, node, script, *args, root=root), node=node, request=str(script))

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Annotated
 
 from elasticluster._util.pool import run_all
+from elasticluster._util.replies import Line, within
 from elasticluster.engine.inspection.jobs import JobReport, parse_job
 from elasticluster.engine.inspection.systems import BATCH, Ask
 from elasticluster.exceptions import ReadinessError
@@ -14,12 +16,19 @@ from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import printable
 from elasticluster.setup.inventory import group_members
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.status import run_script
+from elasticluster.setup.status import Integer, query_script
 from elasticluster.setup.systems import System
 
 USAGE_SCRIPT = Path("files", "usage.py")
 
 _OVERLAP = 3600  # seconds; accounting records can arrive late
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Usage:
+    jobs: list[Json]  # checked one by one, so that an invalid job does not hide the others
+    time: Annotated[Integer, within(0, 2**37)] = 0
+    missing: tuple[Line, ...] = ()
 
 
 def report_jobs(
@@ -32,30 +41,22 @@ def report_jobs(
         if not script.is_file():
             return JobReport(system=name, missing=(f"all jobs, because its role has no {USAGE_SCRIPT}",))
         try:
-            output = run_script(ask, node, script, since.get(name, 0), seconds, root=True)
-            return _parse_report(name, json.loads(output))
+            usage = query_script(_Usage, ask, node, script, since.get(name, 0), seconds, root=True)
         except ReadinessError as error:
             return JobReport(system=name, error=printable(error.message))
-        except (ValueError, TypeError, KeyError, OverflowError, RecursionError) as error:
-            problem = f"missing key {error}" if isinstance(error, KeyError) else printable(str(error))
-            return JobReport(system=name, error=f"{script} printed invalid output on {node}: {problem}")
+        return _build_report(name, usage)
 
     systems = [system for system in settings.systems if system.kind == BATCH and members[system.answers]]
     return run_all(query, systems, len(systems) or 1)
 
 
-def _parse_report(system: str, output: Json) -> JobReport:
-    """Parse a script's output. An invalid job does not hide the others."""
-    entries = output["jobs"]
-    if not isinstance(entries, list) or not isinstance(output.get("missing", []), list):
-        raise TypeError("expected lists for 'jobs' and 'missing'")
+def _build_report(system: str, usage: _Usage) -> JobReport:
     jobs, problems = [], []
-    for entry in entries:
+    for entry in usage.jobs:
         try:
             jobs.append(parse_job(system, entry))
         except ValueError as error:
             problems.append(str(error))
-    missing = [printable(str(line)) for line in output.get("missing", ())]
-    missing += [f"invalid jobs ({len(problems)}): {problems[0]}"] if problems else []
-    cursor = max(int(output["time"]) - _OVERLAP, 0) if output.get("time") and not problems else None
-    return JobReport(system=system, jobs=jobs, cursor=cursor, missing=tuple(missing))
+    invalid = [f"invalid jobs ({len(problems)}): {problems[0]}"] if problems else []
+    cursor = max(usage.time - _OVERLAP, 0) if usage.time and not problems else None
+    return JobReport(system=system, jobs=jobs, cursor=cursor, missing=(*usage.missing, *invalid))

@@ -1,5 +1,7 @@
 """The slurm role's demand script and the planner, on the output of each supported Slurm version."""
 
+import json
+
 import pytest
 from tests.support.playbooks.fake_slurm import FILES, FakeSlurm
 
@@ -36,7 +38,7 @@ def slurm(tmp_path):
 
 
 def count_new_workers(slurm):
-    demand = _Script(FILES, "frontend001", ["compute"], []).parse_demand(slurm.query("demand.py"))
+    demand = _Script(FILES / "demand.py", "frontend001", ["compute"], []).query(lambda *_: json.dumps(slurm.query("demand.py")))
     packer = Packer([], [Pool(kind="compute", size=demand.kinds["compute"], maximum=99, headroom=99)], {})
     for job in demand.jobs:
         packer.place(job)

@@ -61,14 +61,16 @@ def test_status_query_falls_back_to_the_next_server(job: SetupJob) -> None:
 def test_malformed_status_output_gives_an_error_naming_the_status_script(
     job: SetupJob, snapshot: Snapshot
 ) -> None:
-    for said in ("", "[]", '{"workers": {"compute001": "idle"}}'):
+    for said in ("", "[]", "{}", '{"workers": {"compute001": "idle"}}'):
         (found,) = query_statuses(SETTINGS, job.cluster, lambda _node, _command, said=said: said)
-        assert found.error == snapshot("roles/slurm/files/status.py", "JSON")
+        assert found.error == snapshot("roles/slurm/files/status.py")
 
 
 def test_node_being_removed_is_not_reported_as_missing(job: SetupJob) -> None:
     leaving = replace(job.cluster.nodes[2], state=NodeState.LEAVING)
-    (found,) = query_statuses(SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: "{}")
+    (found,) = query_statuses(
+        SETTINGS, job.cluster.with_nodes(leaving), lambda _node, _command: '{"workers": {}}'
+    )
     assert list(found.workers) == ["compute001"]
 
 

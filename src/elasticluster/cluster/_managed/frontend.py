@@ -7,9 +7,11 @@ import os
 import subprocess
 import tempfile
 from pathlib import Path
+from typing import NotRequired, TypedDict
 
 from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.replies import Line, decode_reply
 from elasticluster._util.subprocesses import child
 from elasticluster.cluster._managed.bundle import Bundle
 from elasticluster.exceptions import ReadinessError
@@ -23,13 +25,31 @@ _MAX_REPLY = 2**20  # bytes
 _MAX_REASON = 1000  # characters
 
 
+class _Done(TypedDict):
+    pass
+
+
+class _Prepared(TypedDict):
+    public_key: str
+    has_software: bool
+    has_inputs: bool
+
+
+class _Verified(TypedDict):
+    error: NotRequired[Line]
+    denied: NotRequired[bool]
+
+
+_REPLIES: dict[str, type] = {"prepare": _Prepared, "verify": _Verified}
+
+
 def send(
     target: SshTarget, known_hosts: str, verb: str, args: Json, bundle: Bundle | None = None
 ) -> dict[str, Json]:
     """Run one of the installer's verbs as root, and return its reply.
 
     Raises:
-        ReadinessError: the connection or the verb failed.
+        ReadinessError: the connection or the verb failed, or the reply is invalid.
     """
     command = encode_command(build_script_argv(Path(installer.__file__)), root=True)
     ssh = ["ssh", *connection_options(target, known_hosts, _SETTINGS), destination(target), command]
@@ -49,13 +69,12 @@ def send(
         output, errors = (file.read(_MAX_REPLY).decode(errors="replace") for file in (out, err))
     if status:
         raise ReadinessError(flatten(errors) or f"exit status {status}")
-    try:
-        reply = json.loads(extract_output(output))
-    except (ValueError, RecursionError):
-        reply = None
-    if not isinstance(reply, dict):
-        raise ReadinessError(f"unexpected reply: {flatten(extract_output(output))}")
-    return reply
+    return decode(verb, extract_output(output), target.name)
+
+
+def decode(verb: str, output: str, node: str) -> dict[str, Json]:
+    request = f"the installer's `{verb}` request"
+    return decode_reply(_REPLIES.get(verb, _Done), output, node=node, request=request)
 
 
 def flatten(text: object) -> str:

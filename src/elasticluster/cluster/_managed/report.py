@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import json
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Self
+from typing import Annotated, Self, TypeAlias
 
+from elasticluster._util.replies import ReplyError, decode_reply
 from elasticluster.cluster._stored import StoredCluster
 from elasticluster.naming import check_cluster_name, printable
+
+_Lines: TypeAlias = Annotated[str, lambda text: "\n".join(map(printable, text.splitlines()))]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,8 +29,8 @@ class RoundReport:
     pid: int = 0
     started: int = 0
     finished: int = 0
-    summary: str = ""
-    error: str = ""
+    summary: _Lines = ""
+    error: _Lines = ""
     exit_code: int = 0
     failures: int = 0
 
@@ -36,15 +38,9 @@ class RoundReport:
     def parse(cls, text: str) -> Self | None:
         """Return the report in a file's text, or None if it is invalid. The text may come from a node."""
         try:
-            data = json.loads(text)
-            values = {field.name: data[field.name] for field in fields(cls)}
-        except (ValueError, KeyError, TypeError, RecursionError):
+            return decode_reply(cls, text, node="the autoscaler", request="the query for its report")
+        except ReplyError:
             return None
-        if any(type(value) is not type(getattr(cls(), name)) for name, value in values.items()):
-            return None
-        for name in ("summary", "error"):
-            values[name] = "\n".join(map(printable, values[name].splitlines()))
-        return cls(**values)
 
 
 def name_report(uuid: str) -> str:

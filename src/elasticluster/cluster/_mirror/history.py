@@ -56,32 +56,28 @@ def copy_history(session: Session, history: History, *, jobs: bool = False) -> N
                 break
         if data := _read_file(session, sightings.FILE):
             ours = sightings.Sightings(history.read(sightings.FILE))
-            ours.merge(sightings.Sightings(data.encode(errors="replace")))
+            ours.merge(sightings.Sightings(data))
             if ours.changed:
                 history.write(sightings.FILE, ours.encode())
         if jobs and (data := _read_file(session, JOBS_FILE)):
-            store_jobs(history, load_jobs(history).include(decode_jobs(data.encode(errors="replace"))))
+            store_jobs(history, load_jobs(history).include(decode_jobs(data)))
 
 
 def _copy_segment(session: Session, history: History) -> bool:
     """Return whether there may be more events."""
     reply = session.request("events", after=read_progress(history).position)
-    if isinstance(reason := reply.get("unwritable"), str) and reason:
-        text = f"The autoscaler cannot write its history, so events may be missing: {printable(reason[:300])}"
+    if reason := reply.get("unwritable"):
+        text = f"The autoscaler cannot write its history, so events may be missing: {reason[:300]}"
         if text not in (event.message for event in history.recent(_WINDOW)):
             history.append(LogEvent(time.time(), "scaling", text, "warning"))
-    match reply:
-        case {"events": str(lines), "position": [int(), int(), int()] as position}:
-            decoded = filter(None, map(decode_event, lines.encode(errors="replace").splitlines()))
-            events = _drop_known(history, [*map(_sanitize, decoded)])
-        case _:
-            return False
+    decoded = filter(None, map(decode_event, reply["events"].splitlines()))
+    events = _drop_known(history, [*map(_sanitize, decoded)])
     for event in events:
-        if (name := event.details.get("evidence")) and (text := _read_file(session, name)):
-            history.write(name, "\n".join(map(printable, text.expandtabs().split("\n"))).encode())
+        if (name := event.details.get("evidence")) and (data := _read_file(session, name)):
+            history.write(name, "\n".join(map(printable, data.decode().expandtabs().split("\n"))).encode())
     if history.merge(events):
-        history.write(_FILE, json.dumps([*position, time.time()]).encode())
-    return bool(lines)
+        history.write(_FILE, json.dumps([*reply["position"], time.time()]).encode())
+    return bool(reply["events"])
 
 
 def _drop_known(history: History, events: list[LogEvent]) -> list[LogEvent]:
@@ -110,6 +106,6 @@ def _sanitize(event: LogEvent) -> LogEvent:
     return replace(event, kind=kind, level=level, nodes=(*map(printable, event.nodes),), details=details)
 
 
-def _read_file(session: Session, name: str) -> str:
-    text = session.request("file", name=name).get("text")
-    return text if isinstance(text, str) else ""
+def _read_file(session: Session, name: str) -> bytes:
+    text: bytes = session.request("file", name=name)["text"]
+    return text

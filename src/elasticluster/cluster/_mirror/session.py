@@ -12,10 +12,11 @@ import threading
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from typing import IO, Protocol
+from typing import IO, Annotated, NotRequired, Protocol, TypedDict
 
 from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
 from elasticluster._util.remote import encode_command, isolate
+from elasticluster._util.replies import Line, ReplyError, convert_reply, decode_reply
 from elasticluster._util.subprocesses import child
 from elasticluster.exceptions import StateError
 from elasticluster.model import Json, SshTarget
@@ -50,6 +51,47 @@ class RefusedError(StateError):
     """The frontend's store could not carry out a request. The message is a clause that says why."""
 
 
+class _Done(TypedDict):
+    pass
+
+
+class _Locked(TypedDict):
+    """The locked cluster's `name`, or the lock's `holder`."""
+
+    name: NotRequired[Line]
+    holder: NotRequired[Line]
+    autoscaler: NotRequired[bool]
+
+
+class _Record(TypedDict):
+    document: Json
+
+
+class _Events(TypedDict):
+    events: bytes
+    position: tuple[int, int, int]
+    unwritable: NotRequired[Line]
+
+
+class _File(TypedDict):
+    text: bytes
+
+
+def _require_outcome(reply: _Locked) -> _Locked:
+    if not reply.keys() & {"name", "holder"}:
+        raise ValueError("missing: name")
+    return reply
+
+
+_REPLIES: dict[str, Json] = {
+    "lock": Annotated[_Locked, _require_outcome],
+    "holder": _Locked,
+    "read": _Record,
+    "events": _Events,
+    "file": _File,
+}
+
+
 class Channel(Protocol):
     """The server's standard input and output."""
 
@@ -71,7 +113,7 @@ class Session:
         self.on_loss: Callable[[], None] = lambda: None
         self._turn = threading.Lock()
         self._closed = threading.Event()
-        self._loss = ""
+        self._node, self._loss = target.name, ""
         with contextlib.ExitStack() as stack:
             self._channel = stack.enter_context(open_channel(target))
             self.version = self._read_greeting()
@@ -84,14 +126,14 @@ class Session:
         self._stack.close()
 
     def request(self, action: str, **arguments: Json) -> dict[str, Json]:
-        """Return the reply, which is untrusted."""
+        """Return the reply, which has the fields that `_REPLIES` declares for the action."""
         with self._turn:
             if self._loss:
                 raise DisconnectedError(self._loss)
             self._loss = "an earlier request was interrupted"  # its reply would be taken for the next one
             try:
                 self._channel.send(f"{json.dumps({'do': action, **arguments})}\n".encode())
-                reply = _parse_reply(self._channel.receive())
+                reply = self._decode(action, self._channel.receive())
             except DisconnectedError as error:
                 self._loss = error.message
                 if not self._closed.is_set():
@@ -101,6 +143,15 @@ class Session:
         if "error" in reply:
             raise RefusedError(quote(reply["error"]))
         return reply
+
+    def _decode(self, action: str, line: bytes) -> dict[str, Json]:
+        request = f"the store's `{action}` request"
+        try:
+            reply = decode_reply(dict[str, Json], line, node=self._node, request=request)
+            kind = dict[str, Line] if "error" in reply else _REPLIES.get(action, _Done)
+            return convert_reply(kind, reply, node=self._node, request=request)
+        except ReplyError as error:
+            raise DisconnectedError(error.message) from error
 
     def _read_greeting(self) -> int:
         for _ in range(_MAX_BANNER):
@@ -120,13 +171,6 @@ class Session:
 def quote(text: object) -> str:
     """Make the frontend's text safe to include in a message."""
     return printable(" ".join(str(text)[:_MAX_MESSAGE].split())).rstrip(".")
-
-
-def _parse_reply(line: bytes) -> dict[str, Json]:
-    with contextlib.suppress(ValueError, RecursionError):
-        if isinstance(reply := json.loads(line), dict):
-            return reply
-    raise DisconnectedError("its store sent an invalid reply")
 
 
 def build_server_argv() -> list[str]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import contextlib
 import math
 import time
@@ -11,14 +10,15 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from elasticluster._util.hints import CommandLine
+from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._managed.control import read_service_status
-from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote, flatten
+from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
+from elasticluster.cluster._run.replies import FollowOn, Job, Progress, State, Summary
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.scaling.service import ServiceState, is_managed
-from elasticluster.exceptions import ClusterError, ClusterLocked, ReadinessError
-from elasticluster.model import Json
+from elasticluster.exceptions import ClusterLocked, ReadinessError
 from elasticluster.naming import format_names
 from elasticluster.playbooks.run.follow_on import POSSIBLE
 
@@ -32,7 +32,7 @@ _FOLLOW_ON_DELAY = 2.5  # seconds
 _MAX_LISTED = 10  # jobs per kind of warning
 _TIMEOUTS = {"blocked": 10, "stalled": 120, "unknown": OUTAGE_TIMEOUT}
 """Seconds that a job may stay in each state."""
-_NO_JOBS: Json = {"error": "", "failed": [], "outside": []}
+_NO_JOBS = FollowOn(state={"state": "finished"}, jobs=[], spared=[], total=0, failed=[], outside=[])
 _LABELS = {
     "running": "is running",
     "queued": "is queued",
@@ -98,47 +98,48 @@ class Follower:
         with contextlib.ExitStack() as stack:
             if not self._state:
                 self._scale(stack)  # at once, because the first reply waits for output
-            reply = self._wait_for_job(stack)
+            summary, lists_jobs = self._wait_for_job(stack)
             if not cancelled_by_user:
                 self._cancel_deadline = math.inf
-            tree, stuck = self._wait_for_follow_on(stack) if reply.get("lists_jobs") else (_NO_JOBS, [])
-        exit_code, error = self._summarize(reply["outcome"], flatten(tree["error"]))
-        warnings, directories = [*_describe_follow_on(tree), *stuck], reply["outcome"].get("outside", ())
-        self.outside = [*dict.fromkeys((*directories, *(job["directory"] for job in tree["outside"])))]
+            tree, stuck = self._wait_for_follow_on(stack) if lists_jobs else (_NO_JOBS, [])
+        exit_code, error = self._summarize(summary, tree.get("error", ""))
+        warnings, directories = [*_describe_follow_on(tree), *stuck], summary["outside"]
+        self.outside = [
+            *dict.fromkeys((*directories, *(job.get("directory", "") for job in tree["outside"])))
+        ]
         if outside := [*map(flatten, directories)]:
             warnings.insert(0, f"The job ran in {format_names(outside)}, whose files are not fetched.")
         return Outcome(exit_code=exit_code, error=error, warnings=warnings)
 
-    def _wait_for_job(self, stack: contextlib.ExitStack) -> Json:
+    def _wait_for_job(self, stack: contextlib.ExitStack) -> tuple[Summary, bool]:
         while True:
-            reply = self._remote.call("follow", offsets=self._offsets)
+            reply: Progress = self._remote.call("follow", offsets=self._offsets)
             reason = self._observe(reply["state"], reply["started"])
             if self._scaler and self._state != "blocked" and reply["state"].get("nodes_down"):
                 self._report_once("The job is waiting for workers.")  # the scheduler would call them down
             elif self._state != "finished":
                 self._report_once(f"The job {_LABELS[self._state]}{f': {reason}' if reason else '.'}")
-            for name, encoded in reply["output"].items():
-                data = base64.b64decode(encoded)
+            for name, data in reply["output"].items():
                 self._offsets[name] = self._offsets.get(name, 0) + len(data)
                 if write := self._writers[name[-3:]]:
                     write(data)
             if reply["outcome"]:
-                return reply
+                return reply["outcome"], reply["lists_jobs"]
             if self._state != "finished":
                 if obstacle := self._find_obstacle(reply["state"], reason):
                     self.cancel(f"it cannot start: {obstacle}", follow_on=False)
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
 
-    def _wait_for_follow_on(self, stack: contextlib.ExitStack) -> tuple[Json, list[str]]:
+    def _wait_for_follow_on(self, stack: contextlib.ExitStack) -> tuple[FollowOn, list[str]]:
         """Return the agent's last reply, and a warning if some follow-on jobs cannot start."""
         announced: set[str] = set()
         while True:
-            reply = self._remote.call("follow_on", cancel=self._cancelled)
-            state, jobs = reply["state"], [*map(flatten, reply["jobs"])]
+            reply: FollowOn = self._remote.call("follow_on", cancel=self._cancelled)
+            state, jobs = reply["state"], reply["jobs"]
             reason = self._observe(state, (reply["total"], len(jobs)))
             if self._state == "finished":
-                if spared := [*map(flatten, reply["spared"])]:
+                if spared := reply["spared"]:
                     self._report_once(
                         f"Not cancelling {_format_jobs(spared)}, which may not belong to this run."
                     )
@@ -148,7 +149,7 @@ class Follower:
                 action = "Cancelling" if self._cancelled else "Waiting for"
                 self._report_once(f"{action} follow-on {_format_jobs(new)} …")
             if obstacle := self._find_obstacle(state, reason):
-                first = flatten(state["id"])
+                first = state.get("id", "")
                 stuck = f"Follow-on {_format_jobs(jobs)} cannot start and stayed in the queue."
                 cause = f"Reason: {obstacle}" if jobs == [first] else f"Job {first}: {obstacle}"
                 return reply, [f"{stuck} {cause}"]
@@ -156,16 +157,14 @@ class Follower:
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
 
-    def _observe(self, state: Json, started: object) -> str:
+    def _observe(self, state: State, started: object) -> str:
         """Restart the state's timer after any progress, and return the reason for the state."""
         name = state["state"]
-        if name not in _LABELS:
-            raise ClusterError(f"job.py reported the state {name!r}; expected one of {', '.join(_LABELS)}.")
         progress = (name, started, state.get("jobs") if name == "stalled" else None)
         if progress != self._progress:  # short jobs can come and go between two polls
             self._state, self._progress, self._since = name, progress, self._clock.now()
             self._stuck_checks = 0
-        return flatten(state.get("reason", ""))
+        return state.get("reason", "")
 
     def _scale(self, stack: contextlib.ExitStack) -> None:
         needs_nodes = self._state in ("", "queued", "stalled", "running") and not self._cancelled
@@ -184,7 +183,7 @@ class Follower:
             self._reported.add(text)
             self._remote.cluster.listener(Notice(text))
 
-    def _find_obstacle(self, state: Json, reason: str) -> str:
+    def _find_obstacle(self, state: State, reason: str) -> str:
         """Return why the awaited jobs will never start, or an empty string while they still may."""
         now = self._clock.now()
         if now > self._cancel_deadline:
@@ -222,10 +221,10 @@ class Follower:
                 hint=f"To restart it: {CommandLine('setup', cluster.name)}",
             )
 
-    def _summarize(self, outcome: Json, cause: str) -> tuple[int, str]:
+    def _summarize(self, outcome: Summary, cause: str) -> tuple[int, str]:
         """Return the job's exit code, and the reason if it did not run to completion."""
-        codes, total, error = outcome["codes"], outcome["total"], flatten(outcome["error"])
-        failed = {flatten(task): code for task, code in codes.items() if code}
+        codes, total, error = outcome["codes"], outcome["total"], outcome["error"]
+        failed = {task: code for task, code in codes.items() if code}
         if failed and total > 1:
             self._remote.cluster.listener(
                 Warned(f"{len(failed)} of {total} tasks failed: {format_names([*failed])}")
@@ -242,25 +241,23 @@ class Follower:
         return next(iter(failed.values()), FAILED if error else 0), error
 
 
-def _describe_follow_on(reply: Json) -> Iterator[str]:
+def _describe_follow_on(reply: FollowOn) -> Iterator[str]:
     failed, outside = reply["failed"], reply["outside"]
     for job in failed[:_MAX_LISTED]:
-        yield flatten(f"{_name_job(job)} failed: {job['error']}")
-    if rest := [flatten(job["id"]) for job in failed[_MAX_LISTED:]]:
+        yield f"{_name_job(job)} failed: {job.get('error')}"
+    if rest := [job["id"] for job in failed[_MAX_LISTED:]]:
         yield f"Follow-on {_format_jobs(rest)} also failed."
     for job in outside[:_MAX_LISTED]:
-        if job["directory"]:
+        if job.get("directory"):
             yield flatten(f"{_name_job(job)} ran in {job['directory']}, whose files are not fetched.")
         else:
-            yield flatten(
-                f"{_name_job(job)} ended too quickly to see its directory, so files may be missing."
-            )
-    if rest := [flatten(job["id"]) for job in outside[_MAX_LISTED:]]:
+            yield f"{_name_job(job)} ended too quickly to see its directory, so files may be missing."
+    if rest := [job["id"] for job in outside[_MAX_LISTED:]]:
         yield f"Files of follow-on {_format_jobs(rest)} may also be missing."
 
 
-def _name_job(job: Json) -> str:
-    name = f"{job['id']} ({job['name']})" if job["name"] else job["id"]
+def _name_job(job: Job) -> str:
+    name = f"{job['id']} ({job['name']})" if job.get("name") else job["id"]
     return (
         f"Job {name}, which may belong to this run," if job["origin"] == POSSIBLE else f"Follow-on job {name}"
     )

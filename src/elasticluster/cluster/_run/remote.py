@@ -13,8 +13,10 @@ from typing import IO, Any, TypeAlias, TypeVar
 
 from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
 from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster._util.replies import ReplyError, decode_reply, flatten
 from elasticluster._util.subprocesses import child
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._run.replies import REPLIES
 from elasticluster.engine.events import Warned
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import (
@@ -25,9 +27,10 @@ from elasticluster.exceptions import (
     StateError,
 )
 from elasticluster.model import Json, NodeState
-from elasticluster.naming import printable
 from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
 from elasticluster.playbooks.run import agent
+
+__all__ = ["OUTAGE_TIMEOUT", "DisconnectedError", "Remote", "flatten"]
 
 T = TypeVar("T")
 _Transfer: TypeAlias = Callable[[IO[bytes]], None]
@@ -36,6 +39,8 @@ OUTAGE_TIMEOUT = 900
 """Seconds to wait for an unreachable master or scheduler."""
 
 _RETRY_DELAY = 5  # seconds
+_MAX_INVALID = 3  # replies in a row
+_MAX_REPLY = 2**30  # bytes; a listing needs about 100 for each file
 _SETTINGS = {**UNATTENDED, "ServerAliveInterval": "15", "LogLevel": "ERROR"}
 
 
@@ -76,11 +81,14 @@ class Remote:
 
     def retry(self, action: Callable[[], T]) -> T:
         """Repeat `action` while the master is unreachable, unless it has been paused or destroyed."""
-        deadline = None
+        deadline, invalid = None, 0
         while True:
             started = self.clock.now()
             try:
                 return action()
+            except ReplyError:
+                if (invalid := invalid + 1) == _MAX_INVALID:
+                    raise
             except DisconnectedError as error:
                 self._require_running()
                 if deadline is None or self.clock.now() - started > OUTAGE_TIMEOUT:  # a long transfer
@@ -112,12 +120,16 @@ class Remote:
                 process.stdout.read()
                 status = process.wait()
             if status == 0 and reply is not None:
-                return reply
+                return self.decode(verb, reply)
             errors.seek(0)
             reason = flatten(errors.read().decode(errors="replace"))[-1000:] or f"exit status {status}"
         if status not in (0, 1, 126, 127):  # SSH failed, or a signal ended either side
             raise DisconnectedError(f"Lost the connection to {self.master}: {reason}")
         raise ClusterError(f"{self.master}: {reason}")
+
+    def decode(self, verb: str, line: bytes) -> Json:
+        request = f"the `{verb}` request of `run`"
+        return decode_reply(REPLIES[verb], line, node=self.master, request=request, limit=_MAX_REPLY)
 
     def _build_command(self) -> list[str]:
         node = self.cluster.get_node_by_name(self.master)
@@ -141,15 +153,10 @@ class Remote:
             raise DisconnectedError(f"Node {node.name} is down: {node.failure}")
 
 
-def flatten(text: str) -> str:
-    """Turn a node's message into one printable line."""
-    return printable("; ".join(filter(None, map(str.strip, text.splitlines()))))
-
-
-def _read_reply(stream: IO[bytes], read: _Transfer | None) -> Json:
+def _read_reply(stream: IO[bytes], read: _Transfer | None) -> bytes:
     for line in stream:  # the login shell may print first
         if line.startswith(agent.REPLY) and line.endswith(b"\n"):
             if read:
                 read(stream)
-            return json.loads(line.removeprefix(agent.REPLY))
+            return line.removeprefix(agent.REPLY)
     raise EOFError

@@ -35,7 +35,7 @@ _INCOMPLETE = "incomplete"  # matches no listing's digest, so the working direct
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
-    present = [*map(Entry._make, remote.request("prepare", {})["entries"])]
+    present = remote.request("prepare", {})["entries"]
     listing = list_upload(run, tell)
     done, seen = _find_uploaded(remote, listing, present), []
     for _ in range(_PASSES):
@@ -69,7 +69,7 @@ def _compare(remote: Remote, files: Mapping[Entry, tuple[Path, int]]) -> set[Ent
     if not files:
         return set()
     reply = remote.request("hash", {"files": [(entry.path, size) for entry, (_, size) in files.items()]})
-    digests = zip(files, hash_files(files.values()), reply["digests"], strict=True)
+    digests = zip(files, hash_files(files.values()), reply["digests"], strict=False)  # a missing one differs
     return {entry for entry, ours, theirs in digests if ours and ours == theirs}
 
 
@@ -109,7 +109,7 @@ def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
     try:
         for _ in range(_PASSES):
             listing = remote.request("list_changes", {})
-            changes = [*map(Entry._make, listing["entries"])]
+            changes = listing["entries"]
             # Flat names cannot collide on a case-insensitive file system.
             staged = {entry: staging / digest(entry) for entry in changes if not is_special(entry)}
             if staged:
@@ -130,7 +130,7 @@ def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
     remaining = {entry.path for entry in changes}
     changing = [path for path, reason in skipped.items() if not reason]
     report_changes([path for path in dict.fromkeys(seen) if path not in remaining], changing, tell)
-    _report_unreadable(run, skipped, listing.get("unreadable", {}), tell)
+    _report_unreadable(run, skipped, listing["unreadable"], tell)
     return _INCOMPLETE if skipped else str(listing["digest"])
 
 

@@ -8,6 +8,7 @@ from time import gmtime, strftime
 from typing import NamedTuple
 
 from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.replies import decode_reply
 from elasticluster.engine.limits.deadlines import list_deadlines
 from elasticluster.engine.limits.sightings import BILLED, LAUNCH_TIME, PRECISION, Span
 from elasticluster.engine.limits.uptime import get_uptime
@@ -87,6 +88,8 @@ def read_power_off_time(cluster: ClusterRecord, context: Context, node: NodeReco
     command = encode_command(isolate(["sh", "-c", _READ_TIME]), root=True)
     try:
         target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-        return min(int(extract_output(context.prober.output(target, command, _TIMEOUT))), context.wall_time())
-    except (ReadinessError, ValueError):
+        output = extract_output(context.prober.output(target, command, _TIMEOUT))
+        time = decode_reply(int, output, node=node.name, request="the query for its last power-off")
+    except ReadinessError:
         return None
+    return min(max(time, 0), context.wall_time())

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.replies import decode_reply
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import get_node_size
 from elasticluster.engine.inspection.summary import ClusterState, was_set_up
@@ -81,8 +82,9 @@ class Round:
         """Return the seconds since the last heartbeat, or None if there was none."""
         script = f"time=$(stat -c %Y {_HEARTBEAT_FILE}) && echo $(($(date +%s) - time))"
         for master in self.masters:
-            with contextlib.suppress(ReadinessError, ValueError):
-                return int(extract_output(self.ask(master, encode_command(isolate(["sh", "-c", script])))))
+            with contextlib.suppress(ReadinessError):
+                output = extract_output(self.ask(master, encode_command(isolate(["sh", "-c", script]))))
+                return decode_reply(int, output, node=master, request="the query for the last heartbeat")
         return None
 
 

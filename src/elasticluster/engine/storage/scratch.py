@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-import json
 import posixpath
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
+from typing import TypedDict
 
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.replies import decode_reply
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.model import ClusterRecord, NodeRecord, NodeStorage
 
 _SCRIPT = Path(__file__).parents[2] / "playbooks" / "unsaved.py"
 _TIMEOUT = 120  # seconds
+
+
+class _Found(TypedDict):
+    paths: list[str]
 
 
 def get_scratch(cluster: ClusterRecord, node: NodeRecord) -> str:
@@ -34,14 +39,11 @@ def find_in_scratch(
     """Return those of `paths` that lead to files in the node's scratch space.
 
     Raises:
-        KeypairError, ReadinessError: the node cannot be asked.
+        KeypairError, ReadinessError: the node cannot be asked, or its reply is invalid.
     """
     mount = get_scratch(cluster, node)
     target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
     command = encode_command(build_script_argv(_SCRIPT, [mount, *paths]))
     output = extract_output(context.prober.output(target, command, _TIMEOUT))
-    try:
-        found = json.loads(output)["paths"]
-        return tuple(path for path in paths if path in found)
-    except (ValueError, LookupError, TypeError):
-        return tuple(path for path in paths if is_below(path, mount))
+    found = decode_reply(_Found, output, node=node.name, request="the search of its scratch space")["paths"]
+    return tuple(path for path in paths if path in found)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.replies import decode_lines
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import KeypairError, ReadinessError
@@ -20,6 +20,7 @@ _FLUSH = (
     'test ! -x "$0" || exec "$0" flush "$1"',
     "/usr/local/libexec/elasticluster-storage/buckets",
 )
+_LINE = r"(pending|failed) (.+)"
 UPLOAD_SECONDS = 1800
 """The longest wait for a node's uploads."""
 
@@ -99,14 +100,15 @@ class _Flush:
         try:
             target = build_ssh_target(cluster, self._node, context.store.key_pair(cluster))
             output = extract_output(context.prober.output(target, command, _ROUND_TIMEOUT))
+            found = decode_lines(_LINE, output, node=target.name, request="the query for pending uploads")
         except (KeypairError, ReadinessError) as error:
             self._errors += 1
             self.uploads, self.may_finish = self.uploads._replace(error=printable(error.message)), False
             self.may_retry = self._errors < _MAX_ERRORS and context.clock.now() - started < _SLOW_ERROR
             return
-        lines = re.findall(r"(?m)^(pending|failed) (.+)", output)
+        lines = [match.groups() for match in found]
         self.uploads = Uploads(
-            printable("; ".join(text for _, text in lines)),
+            "; ".join(text for _, text in lines),
             refused=any(state == "failed" and not text.endswith("open for writing") for state, text in lines),
         )
         self.may_finish, self.may_retry = any(state == "pending" for state, _ in lines), False

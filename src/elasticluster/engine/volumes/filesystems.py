@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from importlib.resources import files
 
 from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.replies import decode_lines
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ReadinessError
@@ -58,7 +59,8 @@ class VolumeServer:
     def has_local_files(self, mount: str) -> bool:
         """Return whether mounting a volume on a directory would hide files."""
         script = 'mountpoint -q "$0" || [ -z "$(ls -A "$0" 2>/dev/null)" ] || echo not-empty'
-        return "not-empty" in self._run("sh", "-c", script, mount).split()
+        output = self._run("sh", "-c", script, mount)
+        return bool(decode_lines("not-empty", output, node=self.node.name, request=f"the listing of {mount}"))
 
     def sync(self) -> None:
         with suppress(ReadinessError):  # the file system's journal covers an unreachable node

@@ -29,6 +29,14 @@ WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pa
 WATCH_SECONDS = 10  # between the watcher's queries, unless the role needs them more often
 WATCH_OUTAGE = 3600  # seconds of failed queries after which the watcher exits
 STAY_AWAKE = (*(("sudo", "-n") if os.getuid() else ()), "tee", "/var/lib/elasticluster-limits/awake-until")
+REQUIRED: dict[str, tuple[str, Any]] = {  # the field that each action of job.py must print, and its types
+    "describe": ("directives", list),
+    "submit": ("id", (str, int, float)),
+    "state": ("state", str),
+    "list": ("directories", list),
+    "verbs": ("verbs", list),
+    "jobs": ("jobs", list),
+}
 
 
 class RequestError(Exception):
@@ -148,7 +156,8 @@ class Agent:
         except RequestError as error:
             if not self.root.is_dir():
                 raise
-            reply(state={"state": "unknown", "reason": str(error)}, jobs=[], total=0)
+            unknown = {"state": "unknown", "reason": str(error)}
+            reply(state=unknown, jobs=[], spared=[], total=0, failed=[], outside=[])
             return
         follow_on = tree.list_follow_on()
         unfinished = [job for job in follow_on if job["state"] != "finished"]
@@ -206,7 +215,7 @@ class Agent:
         if "id" not in self._load("job"):
             return False
         verbs = self._load("verbs")
-        with contextlib.suppress(RequestError, LookupError, TypeError):  # `verbs` is optional too
+        with contextlib.suppress(RequestError):  # `verbs` is optional too
             if not verbs:
                 self._try_save("verbs", verbs := self._call("verbs")["verbs"])
         return "jobs" in verbs
@@ -290,10 +299,13 @@ class Agent:
         )
         if done.returncode:
             raise RequestError(done.stderr.strip() or f"job.py exited with status {done.returncode}")
-        try:
-            return json.loads(done.stdout)
-        except ValueError:
-            raise RequestError(f"`job.py {args[0]}` printed invalid JSON: {done.stdout[:200]!r}") from None
+        field, kinds = REQUIRED.get(args[0], ("", object))
+        with contextlib.suppress(ValueError, LookupError, TypeError, RecursionError):
+            output = json.loads(done.stdout)
+            if not field or isinstance(output[field], kinds):
+                return output
+        expected = f"a JSON object with `{field}`" if field else "JSON"
+        raise RequestError(f"`job.py {args[0]}` printed {done.stdout[:200]!r}; expected {expected}")
 
     @contextlib.contextmanager
     def _lock(self) -> Iterator[None]:

@@ -7,9 +7,11 @@ import shutil
 import subprocess
 from dataclasses import replace
 from pathlib import Path
+from typing import TypeVar
 
 from elasticluster._util.hostlist import parse_host
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.replies import ReplyError, decode_reply
 from elasticluster.engine.hosts.footprint import HostUnreachableError
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import Json, Layer, Login, NodeSpec, SshTarget
@@ -18,6 +20,8 @@ from elasticluster.setup.settings import PLAYBOOKS
 from elasticluster.ssh.connection import SshError, connect
 from elasticluster.ssh.hostkeys import place
 from elasticluster.ssh.login import authenticate, host_key, load_key, run_command, session
+
+T = TypeVar("T")
 
 FACTS_SCRIPT = PLAYBOOKS / "hosts" / "facts.py"
 CLAIM_SCRIPT = PLAYBOOKS / "hosts" / "claim.py"
@@ -51,8 +55,8 @@ class HostClient:
             timeout=login.probe_timeout,
         )
 
-    def call(self, script: Path, request: Json = None, *, timeout: float = 120) -> Json:
-        """Run a script and return its JSON output. With a `request`, it runs as root.
+    def call(self, kind: type[T], script: Path, request: Json = None, *, timeout: float = 120) -> T:
+        """Run a script and decode its output as `kind`. With a `request`, it runs as root.
 
         Raises:
             InstanceError: the message gives the cause, without naming the host.
@@ -61,10 +65,11 @@ class HostClient:
         result = self._run(encode_command(argv, root=request is not None), timeout)
         if result.returncode:
             raise InstanceError(self._explain(result))
+        output = extract_output(result.stdout.decode(errors="replace"))
         try:
-            return json.loads(extract_output(result.stdout.decode(errors="replace")))
-        except ValueError as error:
-            raise InstanceError("returned invalid output; check the login user's shell") from error
+            return decode_reply(kind, output, node=self.host, request=script.name)
+        except ReplyError as error:
+            raise InstanceError(error.message.removeprefix(f"{self.host} ")) from error
 
     def _run(self, command: str, timeout: float) -> subprocess.CompletedProcess[bytes]:
         is_pinned = bool(self.target.host_keys)

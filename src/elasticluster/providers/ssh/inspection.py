@@ -13,6 +13,7 @@ from elasticluster.naming import printable
 from elasticluster.providers.common.errors import attempt_all
 from elasticluster.providers.ssh import accounts, checks
 from elasticluster.providers.ssh.client import FACTS_SCRIPT, WORKERS, HostClient
+from elasticluster.providers.ssh.replies import Facts
 from elasticluster.ssh.hostkeys import fingerprint
 
 
@@ -34,7 +35,7 @@ class Candidate:
             "mounts": self.footprint.mounts,
             "data": self.footprint.data,
         }
-        return self.client.call(FACTS_SCRIPT, request)
+        return self.client.call(Facts, FACTS_SCRIPT, request)
 
 
 def survey(hosts: Mapping[str, Candidate]) -> tuple[dict[str, Json], dict[str, CloudProviderError]]:

@@ -31,7 +31,6 @@ from elasticluster.model import (
     NodeSpec,
     Tags,
 )
-from elasticluster.naming import printable
 from elasticluster.providers.base import AbstractCloudProvider
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.errors import attempt_all, run_each
@@ -44,6 +43,7 @@ from elasticluster.providers.ssh.inspection import (
     find_id_conflicts,
     survey,
 )
+from elasticluster.providers.ssh.replies import Outcome, Summary
 
 log = logging.getLogger("elasticluster")
 
@@ -137,6 +137,8 @@ class SshProvider(AbstractCloudProvider):
         claim = {"tags": asdict(member.tags), **self._addresses[host]}
         script = CLAIM_SCRIPT.read_text(encoding="utf-8")
         result = _call(member, {"action": "claim", "claim": claim, "script": script})
+        if not result["claim"]:
+            raise InstanceError(f"host {host} did not record the claim")
         if not member.holds(result["claim"]):
             raise InstanceError(f"host {host} {checks.describe_claim(result['claim'])}")
         return Created(instances=(_build_instance(member, result["claim"]["address"]),))
@@ -232,7 +234,7 @@ class SshProvider(AbstractCloudProvider):
         """Release a host. A host that another cluster has claimed since is left alone."""
         member = self._get_member(instance_id)
         for path in _call(member, {"action": "release"}, _RELEASE_TIMEOUT)["moved"]:
-            log.warning("The cluster's data on %s was moved to %s.", member.client.host, printable(path))
+            log.warning("The cluster's data on %s was moved to %s.", member.client.host, path)
 
     def get_ips(self, instance_id: str) -> list[str]:
         instance = self._describe(instance_id)
@@ -246,7 +248,7 @@ class SshProvider(AbstractCloudProvider):
         """Return None only if the host itself says that it does not have this claim."""
         member = self._get_member(instance_id)
         try:
-            facts = member.client.call(FACTS_SCRIPT)
+            facts = member.client.call(Summary, FACTS_SCRIPT)
         except InstanceError as error:
             reason = f"host {member.client.host} {error.message}"
             return Instance(id=instance_id, state=InstanceState.PENDING, tags=member.tags, reason=reason)
@@ -272,9 +274,11 @@ class SshProvider(AbstractCloudProvider):
         return {node.name: self._members[str(node.instance_id)] for node in nodes}
 
 
-def _call(member: _Member, request: Mapping[str, Json], timeout: float = 300) -> Json:
+def _call(member: _Member, request: Mapping[str, Json], timeout: float = 300) -> Outcome:
     with _name_host(member):
-        return member.client.call(CLAIM_SCRIPT, {**request, "batch": member.tags.batch}, timeout=timeout)
+        return member.client.call(
+            Outcome, CLAIM_SCRIPT, {**request, "batch": member.tags.batch}, timeout=timeout
+        )
 
 
 @contextlib.contextmanager

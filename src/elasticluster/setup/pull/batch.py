@@ -7,8 +7,9 @@ import json
 import logging
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any, TypedDict
 
+from elasticluster._util.replies import within
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.model import Failure, Json, Layer, NodeRecord
@@ -27,6 +28,10 @@ from elasticluster.setup.systems import System
 _log = logging.getLogger("elasticluster")
 
 
+class _Serving(TypedDict):
+    port: Annotated[int, within(1, 65535)]
+
+
 class _Server(Conversation):
     """Serves the runtime within the cluster, so that it crosses the user's uplink only once."""
 
@@ -37,7 +42,7 @@ class _Server(Conversation):
         self.address: tuple[Json, int] | None = None
 
     def receive(self, event: Mapping[str, Any]) -> bytes:
-        self.address = self.request["address"], int(event["port"]) & 0xFFFF
+        self.address = self.request["address"], self.decode(_Serving, event)["port"]
         return b""
 
 

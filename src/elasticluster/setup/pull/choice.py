@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from elasticluster._util.replies import Line
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import login_node
@@ -53,6 +54,17 @@ class Choice:
     pulling: Mapping[str, str]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Traits:
+    time: float
+    python: Line
+    missing: list[Line]
+    container: bool
+    memory: float
+    network: Json
+    cpus: int | None
+
+
 class _Probe(Conversation):
     """Asks a node what decides whether it can configure itself."""
 
@@ -63,10 +75,11 @@ class _Probe(Conversation):
         self.shape, self.memory, self.clock = "", 0, 0
 
     def receive(self, event: Mapping[str, Any]) -> bytes:
-        self.clock = round(event["time"] - time.time())
-        self.python, self.missing = str(event["python"]), ", ".join(event["missing"])
-        self.container, self.memory = bool(event["container"]), int(float(event["memory"]) // 2**20)
-        self.shape, self.answered = json.dumps([event["network"], event["cpus"]]), True
+        traits = self.decode(_Traits, event)
+        self.clock = round(traits.time - time.time())
+        self.python, self.missing = traits.python, ", ".join(traits.missing)
+        self.container, self.memory = traits.container, int(traits.memory // 2**20)
+        self.shape, self.answered = json.dumps([traits.network, traits.cpus]), True
         return b""
 
 

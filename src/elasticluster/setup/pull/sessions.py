@@ -17,7 +17,7 @@ from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from elasticluster._util.openssh import (
     ENVIRONMENT,
@@ -29,6 +29,7 @@ from elasticluster._util.openssh import (
 )
 from elasticluster._util.openssh import settings as settings_of
 from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster._util.replies import ReplyError, convert_reply, decode_reply, reject_reply
 from elasticluster._util.subprocesses import child
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import build_ssh_targets
@@ -37,6 +38,8 @@ from elasticluster.setup.arguments import split
 from elasticluster.setup.inventory import get_active_nodes
 from elasticluster.setup.settings import PLAYBOOKS, Settings
 from elasticluster.setup.tunnels import tunnels
+
+T = TypeVar("T")
 
 AGENT = PLAYBOOKS / "pull" / "agent.py"
 
@@ -77,10 +80,24 @@ class Conversation:
     def __init__(self, node: str, verb: str, data: bytes = b"", /, **request: Json) -> None:
         self.node, self.data, self.ended, self.problem = node, data, False, ""
         self.request = {"verb": verb, "size": len(data), **request}
+        self._subject = f"the `{verb}` request of pull mode"
 
     def receive(self, event: Mapping[str, Any]) -> bytes:
-        """Handle an event and return the reply, if any. A malformed one may raise, which ends the session."""
+        """Handle an event and return the reply, if any. ReplyError ends the session."""
         raise NotImplementedError
+
+    def parse(self, lines: Iterable[bytes]) -> Iterator[Mapping[str, Any]]:
+        """Yield the events, skipping whatever the login shell prints, and lines that were cut off."""
+        for line in lines:
+            if line.startswith(b'{"event": '):
+                with contextlib.suppress(ReplyError):
+                    yield decode_reply(dict[str, Any], line, node=self.node, request=self._subject)
+
+    def decode(self, kind: type[T], event: Json) -> T:
+        return convert_reply(kind, event, node=self.node, request=self._subject)
+
+    def reject(self, problem: str) -> ReplyError:
+        return reject_reply(problem, node=self.node, request=self._subject)
 
     def close(self, problem: str) -> None:
         """Handle the end of the session. `problem` explains it, in case it came too early."""
@@ -200,10 +217,10 @@ class Sessions:
         else:
             *lines, session.partial_line = (session.partial_line + data).split(b"\n")
             try:
-                for event in _parse_events(lines):
+                for event in session.conversation.parse(lines):
                     self._handle_event(session, event)
-            except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as error:
-                self._end(session, f"the node sent an invalid report ({type(error).__name__}: {error})")
+            except ReplyError as error:
+                self._end(session, error.message)
 
     def _handle_event(self, session: _Session, event: Mapping[str, Any]) -> None:
         session.connected, session.deadline = True, time.monotonic() + session.conversation.patience
@@ -240,17 +257,6 @@ class Sessions:
             self._selector.unregister(session.input)
         with session.process:  # closes the pipes
             session.process.kill()
-
-
-def _parse_events(lines: Iterable[bytes]) -> Iterator[Mapping[str, Any]]:
-    """Yield the events, skipping whatever the login shell prints, and lines that were cut off."""
-    for line in lines:
-        if line.startswith(b'{"event": '):
-            try:
-                event = json.loads(line)
-            except (ValueError, RecursionError):
-                continue
-            yield event
 
 
 def count_sessions(settings: Settings, job: SetupJob) -> int:

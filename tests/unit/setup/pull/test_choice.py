@@ -128,8 +128,8 @@ def test_controller_and_smallest_worker_per_subnet_use_push_mode(choose, log):
         ({"python": "3.9"}, "not 3.9"),
         ({"missing": ["_ctypes"]}, "lacks _ctypes"),
         ({"time": 0}, "clock"),
-        ({"time": float("nan")}, "invalid report"),
-        ({"memory": "much"}, "invalid report"),
+        ({"time": float("nan")}, "invalid reply"),
+        ({"memory": "much"}, "invalid reply"),
         ({"event": "other", "time": None}, "probe failed"),
     ],
 )

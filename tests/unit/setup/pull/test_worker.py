@@ -109,7 +109,7 @@ def test_ansible_runtime_is_uploaded_when_the_worker_requests_it(run, tmp_path):
 )
 def test_worker_that_sends_a_malformed_or_spoofed_report_is_marked_as_failed(run, events):
     worker, emitted = run(PLAY, *events, end(BAD))
-    assert "invalid report" in worker.failure.message
+    assert "invalid reply" in worker.failure.message
     assert "blamed" not in str(emitted)
 
 

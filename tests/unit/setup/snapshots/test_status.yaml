@@ -1,4 +1,5 @@
 test_malformed_status_output_gives_an_error_naming_the_status_script:
-- '… printed invalid status JSON: Expecting value: line 1 column 1 (char 0)'
-- '… printed invalid status JSON: ''list'' object has no attribute ''get'''
-- '… printed invalid status JSON: string indices must be integers, not ''str'''
+- 'frontend001 sent an invalid reply to …: expected JSON, found nothing'
+- 'frontend001 sent an invalid reply to …: expected a mapping, found a list'
+- 'frontend001 sent an invalid reply to …: missing: workers'
+- 'frontend001 sent an invalid reply to …: workers.compute001: expected a mapping, found a string'

@@ -1,0 +1,116 @@
+"""What ``playbooks/run/agent.py`` replies to each request."""
+
+from __future__ import annotations
+
+import base64
+import re
+from collections.abc import Mapping
+from typing import Annotated, Literal, NotRequired, TypedDict
+
+from elasticluster._util.replies import Flag, Line, within
+from elasticluster.model import Json
+from elasticluster.ssh.entries import CheckedEntry
+
+
+def _check_output_name(name: str) -> str:
+    if not re.search(r"\.(out|err)\Z", name):
+        raise ValueError("expected names that end in .out or .err")
+    return name
+
+
+def _decode_base64(data: bytes) -> bytes:
+    return base64.b64decode(data, validate=True)
+
+
+class Done(TypedDict):
+    pass
+
+
+class Prepared(TypedDict):
+    entries: list[CheckedEntry]
+
+
+class Installed(TypedDict):
+    ignored: list[Line]
+
+
+class Submitted(TypedDict):
+    id: str | None
+    is_new: bool
+    directory: str
+
+
+class State(TypedDict):
+    """The output of ``job.py state``, or the agent's substitute for it."""
+
+    state: Literal["running", "queued", "stalled", "blocked", "unknown", "finished"]
+    id: NotRequired[Line]
+    reason: NotRequired[Line]
+    nodes_down: NotRequired[Flag]
+    jobs: NotRequired[Line]
+
+
+class Summary(TypedDict):
+    codes: dict[Line, Annotated[int, within(0, 255)] | None]
+    total: int
+    outside: list[str]
+    error: Line
+
+
+class Progress(TypedDict):
+    state: State
+    output: dict[Annotated[str, _check_output_name], Annotated[bytes, _decode_base64]]
+    outcome: Summary | None
+    started: int
+    lists_jobs: bool
+
+
+class Job(TypedDict):
+    id: Line
+    name: NotRequired[Line]
+    origin: str
+    directory: NotRequired[str]
+    error: NotRequired[Line]
+
+
+class FollowOn(TypedDict):
+    state: State
+    jobs: list[Line]
+    spared: list[Line]
+    total: int
+    error: NotRequired[Line]
+    failed: list[Job]
+    outside: list[Job]
+
+
+class Changes(TypedDict):
+    entries: list[CheckedEntry]
+    digest: str
+    unreadable: dict[str, Line]
+
+
+class Digests(TypedDict):
+    digests: list[str]
+
+
+class Cleaned(TypedDict):
+    others: int
+    kept: bool
+    changed: bool
+    error: Line
+    directory: str
+
+
+REPLIES: Mapping[str, Json] = {
+    "prepare": Prepared,
+    "receive": Done,
+    "install": Installed,
+    "submit": Submitted,
+    "cancel": Done,
+    "follow": Progress,
+    "follow_on": FollowOn,
+    "list_changes": Changes,
+    "hash": Digests,
+    "send": Done,
+    "clean": Cleaned,
+}
