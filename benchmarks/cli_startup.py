@@ -1,7 +1,7 @@
 """Measure the time and memory of `--help` and `list`.
 
-`list` reads ten stored clusters, one of which has 1000 nodes. The baseline ("floor") is an empty Python
-program. Results depend on the hardware, so they are printed with the baseline and budget but not asserted.
+`list` runs without clusters, and with ten, one of which has 1000 nodes. The baseline ("floor") is an empty
+Python program. Results depend on the hardware, so they are printed with the baseline but not asserted.
 
 `--against REVISION` instead compares `--help` and `list` with another commit.
 """
@@ -181,22 +181,27 @@ def main() -> None:
         os.environ["HOME"] = home
         # Cache bytecode as an installed package would, so that runs do not include compilation.
         os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-        store_clusters(Path(home, ".elasticluster", "storage"))
-        commands = (["elasticluster", "--help"], ["elasticluster", "list"])
+        storage = Path(home, "clusters")
+        store_clusters(storage)
+        commands = {
+            "--help": ["elasticluster", "--help"],
+            "list, no clusters": ["elasticluster", "list"],
+            "list": ["elasticluster", "list", "--storage", str(storage)],
+        }
         floor = measure([sys.executable, "-c", "pass"], "pass", runs)
         print(f"{'':28} {'best':>9} {'median':>9} {'peak':>9}   beside the floor")
         report("floor: python -c pass", floor, floor)
-        for command in commands:
+        for title, command in commands.items():
             statement = (
                 f"import sys; sys.argv[1:] = {command[1:]}; from elasticluster.main import main; main()"
             )
             figures = measure(command, statement, runs)
-            report(" ".join(command), figures, floor)
-            results[command[1]] = asdict(figures)
+            report(title, figures, floor)
+            results[title] = asdict(figures)
         write("cli_startup", host | {"runs": runs, "floor": asdict(floor), "commands": results})
         print(f"{'budget':28} {'':9} {BUDGET_SECONDS:7.3f} s {BUDGET_MB:6.1f} MB")
-        for command in commands:
-            print(f"\nheaviest imports of `{' '.join(command)}`, each by itself:")
+        for title, command in commands.items():
+            print(f"\nheaviest imports of {title}, each by itself:")
             print("\n".join(heaviest_imports(command)))
 
 

@@ -3,7 +3,8 @@
 from elasticluster.cli import AbstractCommand
 from elasticluster.cli.archives import ExportCluster, ImportCluster
 from elasticluster.cli.gc3pie import GC3PieConfig
-from elasticluster.cli.lists import ListClusters, ListNodes, ListTemplates
+from elasticluster.cli.list_clusters import ListClusters
+from elasticluster.cli.lists import ListNodes, ListTemplates
 from elasticluster.cli.orphans import Adopt, Gc
 from elasticluster.cli.remote import SftpFrontend, SshFrontend
 from elasticluster.cli.resize import RemoveNode, Resize

@@ -1,5 +1,6 @@
 """CLI output and exit codes, tested without a cloud."""
 
+import fnmatch
 import json
 import os
 import socket
@@ -390,16 +391,36 @@ def test_command_help_includes_an_example(run):
     assert "example: elasticluster list-nodes" in result.stdout
 
 
-def test_cli_startup_imports_no_heavy_modules(run):
-    run("list")
-    modules = subprocess.run(
-        [sys.executable, "-c", "import sys; from elasticluster.cli import app; print(*sys.modules)"],
-        capture_output=True,
-        text=True,
-        check=True,
-    ).stdout.split()
-    heavy = {"docker", "paramiko", "yaml", "voluptuous", "rich", "ansible", "requests", "asyncio"}
-    assert heavy.isdisjoint(modules)
+NEVER_IMPORTED = "cluster providers setup ssh docker paramiko yaml voluptuous rich ansible requests asyncio"
+
+
+def list_imports(home, *argv):
+    program = (
+        "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr))\n"
+        "from elasticluster.main import main; main()"
+    )
+    environment = os.environ | {"HOME": str(home)}
+    done = subprocess.run(
+        [sys.executable, "-c", program, *argv], env=environment, capture_output=True, text=True, check=True
+    )
+    return {name.removeprefix("elasticluster.") for name in done.stderr.split()}
+
+
+@pytest.mark.parametrize(
+    ("command", "has_clusters", "unused"),
+    [
+        ("--help", False, "model config* state* engine* cli.list* cli.start dataclasses json"),
+        ("list", False, "model config.template state.store engine* cli.render cli.start hashlib json"),
+        ("list", True, "config.template engine.ports engine.events cli.start"),
+    ],
+)
+def test_help_and_list_import_only_what_they_use(home, stored, command, has_clusters, unused):
+    if has_clusters:
+        stored()
+    modules = list_imports(home, command)
+    assert ("state.store" in modules) == has_clusters
+    patterns = f"{unused} {NEVER_IMPORTED}"
+    assert [name for pattern in patterns.split() for name in fnmatch.filter(modules, pattern)] == []
 
 
 @pytest.mark.parametrize("port", ["-1", "65536"])

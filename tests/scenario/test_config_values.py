@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import pytest
 from tests.simulation.world import create_world
 
-from elasticluster.cli.app import COMMANDS
+from elasticluster.cli.catalog import COMMANDS
 from elasticluster.cluster import Node
 from elasticluster.config import tables
 from elasticluster.providers.ansible_provider import SETUP_KEYS
@@ -154,7 +154,7 @@ def test_dictionary_may_mix_numeric_and_string_keys(world):
 
 
 def test_crash_tests_in_this_module_cover_every_cli_command():
-    assert {line.split()[0] for line in OFFLINE + ONLINE} == {command.name for command in COMMANDS}
+    assert {line.split()[0] for line in OFFLINE + ONLINE} == COMMANDS.keys()
 
 
 @scale(30, 1500)

@@ -19,8 +19,8 @@ from tests.support.state.conversion import FORMS, files, node_of, store_version1
 
 from elasticluster.config.default import deploy_default
 from elasticluster.model import ClusterRecord
-from elasticluster.state import formats
 from elasticluster.state.codec import CURRENT_VERSION
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.store import DiskStore
 
 Run = Callable[..., "subprocess.CompletedProcess[str]"]
@@ -196,7 +196,7 @@ def test_cluster_survives_crash_at_any_migration_step(tmp_path: Path, old: str, 
     twice = 0
     for folder in folders:
         store = DiskStore(folder, FORMS)
-        twice += sum(path.suffix in formats.SUFFIXES.values() for path in folder.iterdir()) > 1
+        twice += sum(path.suffix in SUFFIXES.values() for path in folder.iterdir()) > 1
         assert store.load("slurm") == cluster
         assert store.names() == ["slurm"]
         go_on(store, cluster, new)
@@ -210,7 +210,7 @@ def go_on(store: DiskStore, cluster: ClusterRecord, new: str) -> None:
     assert store.load("slurm") == changed
     store.convert("slurm", new)
     assert store.load("slurm") == changed
-    found = {path.name for path in store.path.iterdir() if path.suffix in formats.SUFFIXES.values()}
+    found = {path.name for path in store.path.iterdir() if path.suffix in SUFFIXES.values()}
     assert found == {f"slurm.{new}"}
     store.delete("slurm")
     assert files(store.path) == []

@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster._settings.masking import format_config_value
-from elasticluster.config.configuration import Configuration, Template
+from elasticluster.config.configuration import Configuration
 from elasticluster.config.problems import Position, Problem
 from elasticluster.config.reader import Document, Entry, Section
 from elasticluster.config.tables import (
@@ -38,6 +38,7 @@ from elasticluster.config.tables import (
     PROVIDER,
     SETUP_PROVIDER,
 )
+from elasticluster.config.template import Template
 from elasticluster.config.values import absolute_path
 from elasticluster.model import NodeSpec
 

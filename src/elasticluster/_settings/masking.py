@@ -8,9 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping
+from typing import TYPE_CHECKING
 
 from elasticluster._settings.keys import Key
-from elasticluster.model import Json
+
+if TYPE_CHECKING:
+    from elasticluster.model import Json
 
 MASK = "********"
 

@@ -13,46 +13,13 @@ from typing import Any
 from elasticluster._util.hints import use_options
 from elasticluster.cli import plugins, streams
 from elasticluster.cli.abbreviations import RESERVED_COMMANDS, StableAbbreviationParser
-from elasticluster.cli.archives import ExportCluster, ImportCluster
-from elasticluster.cli.autoscale import Autoscale
-from elasticluster.cli.bake import Bake
+from elasticluster.cli.catalog import COMMANDS
 from elasticluster.cli.command import AbstractCommand, Command, list_global_options, say
-from elasticluster.cli.completion import PrintCompletion
-from elasticluster.cli.config import ShowConfiguration
-from elasticluster.cli.copy import CopyFiles
 from elasticluster.cli.exit_codes import EXIT_CODES
-from elasticluster.cli.gc3pie import GC3PieConfig
-from elasticluster.cli.help import ShowHelp, format_unknown_command, group_commands
-from elasticluster.cli.init import Init
-from elasticluster.cli.limits import Extend
-from elasticluster.cli.lists import ListClusters, ListNodes, ListTemplates
-from elasticluster.cli.logs import ShowLogs
-from elasticluster.cli.migrate import MigrateClusters
-from elasticluster.cli.orphans import Adopt, Gc
-from elasticluster.cli.pages import OpenPage
-from elasticluster.cli.remote import SftpFrontend, SshFrontend
+from elasticluster.cli.help import format_unknown_command, group_commands
 from elasticluster.cli.repeats import StoreOption
-from elasticluster.cli.resize import RemoveNode, Resize
-from elasticluster.cli.run import RunJob
 from elasticluster.cli.signals import Interruptions
-from elasticluster.cli.ssh_config import PrintSshConfig
-from elasticluster.cli.start import SetupCluster, Start
-from elasticluster.cli.status import ShowStatus
-from elasticluster.cli.stop import Pause, Resume, Stop
-from elasticluster.cli.usage import ShowUsage
-from elasticluster.cli.volumes import Volumes
 from elasticluster.exceptions import ElastiClusterError
-
-COMMAND_GROUPS: dict[str, tuple[type[Command], ...]] = {
-    "start and stop": (Start, Pause, Resume, Stop),
-    "use a cluster": (RunJob, CopyFiles, SshFrontend, SftpFrontend, OpenPage, PrintSshConfig, GC3PieConfig),
-    "inspect clusters": (ShowStatus, ListClusters, ListNodes, ShowLogs, ShowUsage),
-    "change a cluster": (Resize, RemoveNode, Autoscale, Extend, SetupCluster),
-    "prepare templates": (Init, ListTemplates, ShowConfiguration, Bake),
-    "manage resources and records": (Volumes, Gc, Adopt, ExportCluster, ImportCluster, MigrateClusters),
-    "get help": (ShowHelp, PrintCompletion),
-}
-COMMANDS = tuple(command for group in COMMAND_GROUPS.values() for command in group)
 
 _LOG_LEVELS = (logging.WARNING, logging.INFO, logging.DEBUG)  # indexed by verbosity
 _MIN_HELP_WIDTH = 20
@@ -152,8 +119,8 @@ def build_parser(
 ) -> tuple[argparse.ArgumentParser, dict[str, AbstractCommand]]:
     """Return the parser and a mapping of names to commands, which all share `params`.
 
-    Plugin commands are loaded only if `argv` does not select a reserved command. With `minimal`, if `argv`
-    begins with a reserved command, all others are omitted to save startup time.
+    Plugin commands are loaded only if `argv` does not select a reserved command. With `minimal`, built-in
+    commands that `argv` does not name are only listed, or left out if it begins with a reserved command.
     """
     formatter = _get_help_formatter()
     parser = _Parser(
@@ -171,27 +138,32 @@ def build_parser(
     params.build_parser = build_parser  # for `help` and `completion`, which describe other commands
 
     def add(command: AbstractCommand) -> None:
+        known = {*subparsers.choices}
         command.setup(subparsers)
-        for name in subparsers.choices.keys() - commands.keys():
+        for name in subparsers.choices.keys() - known:
             commands[name] = command
             subparsers.choices[name].formatter_class = formatter
             with contextlib.suppress(argparse.ArgumentError):  # a plugin may define the same option
                 _add_global_options(subparsers.choices[name], after_command=True)
 
-    reserved = {cls.name: cls for cls in COMMANDS if cls.name in RESERVED_COMMANDS}
-    if minimal and argv and argv[0] in reserved:
-        add(reserved[argv[0]](params))
+    def add_built_in(name: str) -> None:
+        if minimal and name not in argv:
+            subparsers.add_parser(name, help=COMMANDS[name].help, add_help=False)
+        else:
+            add(COMMANDS[name].load()(params))
+
+    if minimal and argv and argv[0] in RESERVED_COMMANDS:
+        add_built_in(argv[0])
         return parser, commands
-    for command_class in reserved.values():
-        add(command_class(params))
-    selected = _find_command_name(argv)
-    if selected not in commands:
-        built_in = any(selected == command_class.name for command_class in COMMANDS)
-        plugins.register_commands(subparsers, params, add, (lambda _: None) if built_in else say)
-    for command_class in COMMANDS:
-        if command_class.name not in commands:
-            add(command_class(params))
-    group_commands(parser, subparsers, commands, COMMAND_GROUPS)
+    for name in filter(RESERVED_COMMANDS.__contains__, COMMANDS):
+        add_built_in(name)
+    if (selected := _find_command_name(argv)) not in RESERVED_COMMANDS:
+        plugins.register_commands(subparsers, params, add, (lambda _: None) if selected in COMMANDS else say)
+    taken = subparsers.choices.keys() - RESERVED_COMMANDS
+    for name in COMMANDS:
+        if name not in subparsers.choices:
+            add_built_in(name)
+    group_commands(parser, subparsers, taken)
     return parser, commands
 
 

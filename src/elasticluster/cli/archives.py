@@ -17,7 +17,6 @@ if TYPE_CHECKING:
 
 class ExportCluster(Command):
     name = "export"
-    help = "Export a cluster to a ZIP archive."
     description = (
         "Export a cluster to a ZIP archive so that it can be managed from another host. Keys and passwords "
         "are included only with --save-keys. The cluster is not modified."
@@ -74,7 +73,6 @@ class ExportCluster(Command):
 
 class ImportCluster(Command):
     name = "import"
-    help = "Import a cluster from a ZIP archive."
     description = (
         "Import a cluster from a ZIP archive written by `export`, including that of ElastiCluster 1.x. The "
         "nodes are not modified. Import only archives you trust: some settings can run local programs. You "

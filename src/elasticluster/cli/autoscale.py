@@ -25,7 +25,6 @@ _STALE_HEARTBEAT = 180  # seconds
 
 class Autoscale(Command):
     name = "autoscale"
-    help = "Add and remove nodes to follow a cluster's queue."
     description = (
         "Run the autoscaler until the cluster is stopped. It adds nodes for queued jobs, up to "
         "`KIND_nodes_max`, replaces dead workers, and destroys idle workers along with their local files. "

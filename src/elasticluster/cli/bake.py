@@ -18,7 +18,6 @@ _MEGABYTE = 1_000_000
 
 class Bake(Command):
     name = "bake"
-    help = "Build a template's node images for faster starts."
     description = (
         "Build an image with preinstalled software for each node kind in a template. `start` and `resize` "
         "then create nodes from these images. Up-to-date images are kept; outdated ones are deleted."

@@ -11,6 +11,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.hints import CommandLine, use_options
+from elasticluster.cli.catalog import COMMANDS
 from elasticluster.cli.streams import say as say  # noqa: PLC0414 - re-exported for the commands
 from elasticluster.exceptions import (
     ClusterLocked,
@@ -19,7 +20,6 @@ from elasticluster.exceptions import (
     ReadinessError,
     StateError,
 )
-from elasticluster.model import ClusterRecord, NodeState
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from elasticluster.conf import Creator
     from elasticluster.engine.events import Listener
     from elasticluster.engine.inspection.summary import ClusterState
+    from elasticluster.model import ClusterRecord
 
 
 class AbstractCommand(ABC):
@@ -98,6 +99,7 @@ class AbstractCommand(ABC):
         Addresses are refreshed from the cloud only if the stored address does not respond with the pinned
         host key.
         """
+        from elasticluster.model import NodeState
         from elasticluster.ssh.probe import presents_pinned_key
 
         node = cluster.get_ssh_to_node(wanted)
@@ -234,6 +236,11 @@ class Command(AbstractCommand):
     """Whether the command powers off the frontend, and so need not wait for a round there."""
     log_path: Path | None = None
     """The log that this command wrote while starting or configuring nodes."""
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        if "help" not in vars(cls) and (entry := COMMANDS.get(vars(cls).get("name", ""))):
+            cls.help = entry.help
 
     def setup(self, subparsers: Any) -> None:
         parser = subparsers.add_parser(

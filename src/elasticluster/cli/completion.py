@@ -116,7 +116,6 @@ _WRAPPER_TEMPLATES = {
 
 class PrintCompletion(Command):
     name = "completion"
-    help = "Print a shell completion script."
     description = (
         "Print a shell script that completes commands, options and the names of "
         "clusters, templates, nodes and node kinds.\n\n"

@@ -25,7 +25,6 @@ playbooks  print the directory of the bundled playbooks"""
 
 class ShowConfiguration(Command):
     name = "config"
-    help = "Check the configuration or show a template's settings."
     description = (
         f"Check the configuration, or show the settings of a template. Nothing is started.\n\n{_ACTIONS}"
     )

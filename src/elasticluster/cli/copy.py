@@ -12,7 +12,6 @@ from elasticluster.naming import CLUSTER_NAME_RE
 
 class CopyFiles(Command):
     name = "cp"
-    help = "Copy files to or from a cluster."
     description = (
         "Copy files and directories, replacing files of the same name. Write remote paths as CLUSTER:PATH. "
         "Sources may be shell patterns, including **; quote remote ones. A source that ends in / stands for "

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.model import ClusterRecord, NodeRecord
 
 if TYPE_CHECKING:
-    from elasticluster.config.configuration import TemplateSummary
+    from elasticluster.config.template import TemplateSummary
     from elasticluster.engine.inspection.status import NodeStatus, Status
     from elasticluster.engine.inspection.systems import SystemStatus
     from elasticluster.engine.limits.ledger import Cost

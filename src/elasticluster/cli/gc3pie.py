@@ -21,7 +21,6 @@ _TIMEOUT = 60  # seconds to wait for the scheduler
 
 class GC3PieConfig(Command):
     name = "gc3pie-config"
-    help = "Print a GC3Pie configuration for a cluster."
     description = (
         "Query the cluster's scheduler and print the [auth/…] and [resource/…] sections that GC3Pie needs "
         "to submit jobs to it."

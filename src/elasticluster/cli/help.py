@@ -4,10 +4,11 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection
 from typing import Any
 
-from elasticluster.cli.command import AbstractCommand, Command
+from elasticluster.cli.catalog import GROUPS
+from elasticluster.cli.command import Command
 from elasticluster.naming import printable
 
 _SYNONYMS = {"create": "start", "launch": "start", "delete": "stop", "destroy": "stop", "ls": "list"}
@@ -15,7 +16,6 @@ _SYNONYMS = {"create": "start", "launch": "start", "delete": "stop", "destroy": 
 
 class ShowHelp(Command):
     name = "help"
-    help = "Show the help for a command."
     description = "Show a command's options, or list all commands."
     example = "elasticluster help start"
 
@@ -31,18 +31,13 @@ class ShowHelp(Command):
         (subparsers.choices[topic] if topic else parser).print_help()
 
 
-def group_commands(
-    parser: argparse.ArgumentParser,
-    subparsers: Any,
-    commands: Mapping[str, AbstractCommand],
-    groups: Mapping[str, Sequence[type[Command]]],
-) -> None:
+def group_commands(parser: argparse.ArgumentParser, subparsers: Any, plugins: Collection[str]) -> None:
     """Replace the flat command list in a parser's help with one section per group, and one for plugins."""
     options = [group for group in parser._action_groups if subparsers not in group._group_actions]
     parser._action_groups.clear()
     entries = {entry.dest: entry for entry in subparsers._choices_actions}
-    for title, classes in groups.items():
-        names = [cls.name for cls in classes if type(commands[cls.name]) is cls]
+    for title, commands in GROUPS.items():
+        names = [command.name for command in commands if command.name not in plugins]
         parser.add_argument_group(title)._group_actions.extend(map(entries.pop, names))
     parser.add_argument_group("plugin commands")._group_actions.extend(entries.values())
     parser._action_groups.extend(options)

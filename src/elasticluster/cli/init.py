@@ -49,7 +49,6 @@ class _Vendors:
 
 class Init(Command):
     name = "init"
-    help = "Add a template for your cloud account."
     description = (
         "Add a checked template to config.d, using the credentials, region and project of the\n"
         "cloud's own tools. Creates nothing in the cloud, writes no secrets and overwrites nothing."

@@ -25,7 +25,6 @@ _EXIT_NODES_MISSED = 3
 
 class Extend(Command):
     name = "extend"
-    help = "Extend a running cluster's lifetime."
     description = (
         "Postpone the time at which a cluster with a lifetime powers off. This does not raise its budget. "
         f"Exits with {_EXIT_NODES_MISSED} if some nodes could not be reached."

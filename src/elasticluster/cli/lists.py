@@ -1,4 +1,4 @@
-"""``elasticluster list``, ``list-nodes`` and ``list-templates``."""
+"""``elasticluster list-nodes`` and ``list-templates``."""
 
 from __future__ import annotations
 
@@ -16,33 +16,8 @@ if TYPE_CHECKING:
     from elasticluster.model import ClusterRecord
 
 
-class ListClusters(Command):
-    name = "list"
-    help = "List the stored clusters."
-    description = "List all clusters and their last known state, without querying any cloud."
-    example = "elasticluster list --json"
-
-    def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("--json", action="store_true", help="Print JSON.")
-
-    def execute(self) -> int:
-        from elasticluster.repository._listing import list_records, read_cluster_state
-
-        repository = self.creator.create_repository()
-        clusters = list_records(repository, lambda text: say(f"WARNING: {text}"))
-        states = (read_cluster_state(repository, cluster) for cluster in clusters)
-        if self.params.json:
-            print_json([*map(cluster_data, clusters, states)])
-        elif clusters and sys.stdout.isatty():
-            print(render.format_cluster_table(clusters, [*states]))
-        else:
-            print(render.format_cluster_list(clusters))
-        return 0
-
-
 class ListNodes(Command):
     name = "list-nodes"
-    help = "List a cluster's nodes and their addresses."
     description = "Show the last known state of a cluster's nodes."
     example = "elasticluster list-nodes slurm"
     needs_current_record = False  # `read_nodes` reads the frontend's record
@@ -101,7 +76,6 @@ def _format_timings(cluster: Cluster) -> str:
 
 class ListTemplates(Command):
     name = "list-templates"
-    help = "Show the available cluster templates."
     description = (
         "List the cluster templates in the configuration file, optionally only those that match any of the "
         "given patterns."

@@ -28,7 +28,6 @@ _INDENT = " " * 4
 
 class ShowLogs(Command):
     name = "logs"
-    help = "Show what happened to a cluster, also after `stop`."
     description = (
         "Show a cluster's event log: commands, scaling decisions, node failures and limits. "
         "Without a name, list the clusters that have a history."

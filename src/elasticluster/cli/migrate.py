@@ -13,7 +13,6 @@ if TYPE_CHECKING:
 
 class MigrateClusters(Command):
     name = "migrate"
-    help = "Upgrade stored clusters or change their format."
     description = (
         "Rewrite cluster state files, including those from ElastiCluster 1.x, in the current record version "
         "and the chosen format. Instances are not affected."

@@ -21,7 +21,6 @@ _UNITS = ((86400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
 
 class Gc(Command):
     name = "gc"
-    help = "Delete orphaned cloud resources."
     description = (
         "List and delete resources that have ElastiCluster tags but belong to no stored cluster. Resources "
         "created by another user or from another storage directory are listed but kept. Use `--images` for "
@@ -135,7 +134,6 @@ class Gc(Command):
 
 class Adopt(Command):
     name = "adopt"
-    help = "Recover a cluster whose record was lost."
     description = (
         "Find a cluster on the configured clouds by its tags and rebuild its record. The cluster itself is "
         "not modified."

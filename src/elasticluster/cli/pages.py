@@ -36,7 +36,6 @@ _TUNNEL_OPTIONS = {
 
 class OpenPage(Command):
     name = "open"
-    help = "Open a cluster's web interface in the browser."
     description = (
         "Forward a cluster's web page to a local port over SSH and open it in a browser, if one is "
         "available. Press Ctrl-C to close the tunnel. If no page is given and the cluster has several, they "

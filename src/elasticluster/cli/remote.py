@@ -66,13 +66,11 @@ class _RemoteCommand(Command):
 
 class SshFrontend(_RemoteCommand):
     name = "ssh"
-    help = "Log in to a node or run a command on it."
     description = "Log in to a node, or run a command there. Arguments after `--` are passed to ssh."
     example = "elasticluster ssh slurm -- sinfo"
 
 
 class SftpFrontend(_RemoteCommand):
     name = "sftp"
-    help = "Open an SFTP session to the cluster's frontend."
     description = "Upload and download files. Arguments after `--` are passed to sftp."
     example = "echo 'put data.csv' | elasticluster sftp slurm"

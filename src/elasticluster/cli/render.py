@@ -18,7 +18,7 @@ from elasticluster.naming import format_names, printable
 
 if TYPE_CHECKING:
     from elasticluster.cluster._mirror.client import HistoryLoss
-    from elasticluster.config.configuration import TemplateSummary
+    from elasticluster.config.template import TemplateSummary
     from elasticluster.engine.plan import StartPlan, StopPlan
     from elasticluster.engine.removal.losses import StopImpact
 
@@ -29,8 +29,6 @@ _BRIEF_EXCERPTS, _BRIEF_LINES = 3, 8
 
 
 def format_cluster_list(clusters: Sequence[ClusterRecord]) -> str:
-    if not clusters:
-        return "No clusters found."
     lines = [
         "",
         "The following clusters have been started.",

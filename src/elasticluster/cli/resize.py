@@ -104,7 +104,6 @@ class _RemovalCommand(Command):
 
 class RemoveNode(_RemovalCommand):
     name = "remove-node"
-    help = "Remove nodes from a cluster."
     description = "Drain nodes, wait for their jobs to finish, and destroy them."
     example = "elasticluster remove-node slurm compute002"
 
@@ -133,7 +132,6 @@ class RemoveNode(_RemovalCommand):
 
 class Resize(_RemovalCommand):
     name = "resize"
-    help = "Add nodes to a cluster or remove them."
     description = (
         "Add or remove nodes while a cluster is in use. New nodes copy the settings of the newest node of "
         "the same kind. Idle nodes are removed first, then busy nodes once their jobs finish. Within each "

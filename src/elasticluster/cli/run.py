@@ -37,7 +37,6 @@ _USAGE = """%(prog)s [options] TEMPLATE SCRIPT [-- ARGS]
 
 class RunJob(Command):
     name = "run"
-    help = "Run a job script on a new cluster and fetch its results."
     description = (
         "Start a cluster, submit a script, show its output, wait for any jobs that it submits, fetch the "
         "files that they created or changed in the working directory, and destroy the cluster. Ctrl-C "

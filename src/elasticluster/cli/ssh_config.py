@@ -32,7 +32,6 @@ class _Host:
 
 class PrintSshConfig(Command):
     name = "ssh-config"
-    help = "Print an OpenSSH configuration for a cluster."
     description = (
         "Print an OpenSSH configuration that lets scp, rsync and editors connect to the nodes. Each node "
         "gets the alias CLUSTER-NODE, and the frontend also CLUSTER. `Include` the file in ~/.ssh/config or "

@@ -43,7 +43,6 @@ _SEQUENTIAL_VERBOSITY = 4  # -vvvv also starts nodes one at a time
 
 class Start(Command):
     name = "start"
-    help = "Create a cluster from a template."
     description = (
         "Create a cluster from a template: start the nodes, configure them and verify that each one works. "
         "After a failure, run the command again to continue."
@@ -115,7 +114,6 @@ class Start(Command):
 
 class SetupCluster(Command):
     name = "setup"
-    help = "Reconfigure a cluster."
     description = (
         "Rerun Ansible on a cluster and verify that each node works. Arguments after `--` are passed to "
         "ansible-playbook."

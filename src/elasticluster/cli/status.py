@@ -27,7 +27,6 @@ _REDRAW_INTERVAL = 0.2
 
 class ShowStatus(Command):
     name = "status"
-    help = "Show live cluster health, jobs and cost."
     description = (
         "Without a name, show one row per cluster. With a name, show each node's instance state, SSH access "
         "and scheduler state, and exit with 0 if the cluster is healthy or "

@@ -32,7 +32,6 @@ _PAUSED_JOBS = (
 
 class Stop(Command):
     name = "stop"
-    help = "Destroy a cluster and the data on its nodes."
     description = (
         "Destroy a cluster's instances and shared resources, and delete its record. Running jobs end and "
         "all data that is not on a volume is deleted, including /home. To keep the disks, use `pause`. "
@@ -99,7 +98,6 @@ class Stop(Command):
 
 class Pause(Command):
     name = "pause"
-    help = "Shut down a cluster's instances and keep their disks."
     description = (
         "Shut down all instances in a cluster and keep their disks, so that `resume` can restart them. "
         f"{_PAUSED_JOBS}"
@@ -151,7 +149,6 @@ class Pause(Command):
 
 class Resume(Command):
     name = "resume"
-    help = "Restart a paused cluster."
     description = (
         "Restart the instances of a paused cluster, configure them and verify that each node works. "
         "Arguments after `--` are passed to ansible-playbook."

@@ -32,7 +32,6 @@ _FORMULA_RE = re.compile(r"""(^|;)(?=[\s"]*[-+=@])""")  # in many locales, sprea
 
 class ShowUsage(Command):
     name = "usage"
-    help = "Show node-hours, cost and jobs, also after `stop`."
     description = (
         "Show the node-hours and estimated cost of running, paused and stopped clusters, and each user's "
         "jobs and CPU-hours. Anything that is not known is listed as missing."

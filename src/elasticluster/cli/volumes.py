@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
 class Volumes(Command):
     name = "volumes"
-    help = "List, adopt or delete persistent volumes."
     description = (
         "List the persistent volumes on all configured clouds, including those of other owners. "
         "Only this command deletes volumes; `stop` and `gc` keep them."

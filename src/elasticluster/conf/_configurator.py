@@ -9,7 +9,6 @@ from __future__ import annotations
 from os import PathLike
 from typing import Any, Self
 
-from elasticluster._compat.config_dict import from_dictionary, to_dictionary
 from elasticluster.conf._creator import DEFAULT_STORAGE_PATH, ConfigFiles, Creator, make_creator
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import DEFAULT_PATH
@@ -47,6 +46,8 @@ class ConfigValidator:
 
     def validate(self) -> None:
         """Validate :attr:`config` and convert its strings to typed values in place."""
+        from elasticluster._compat.config_dict import from_dictionary
+
         validated = _validate_templates(from_dictionary(self.config))
         self.config.update(validated)
 
@@ -80,6 +81,8 @@ class Configurator(Creator):
 
 
 def _validate_templates(configuration: Configuration) -> dict[str, Any]:
+    from elasticluster._compat.config_dict import to_dictionary
+
     if problems := configuration.problems():
         raise build_error(problems)
     _require_templates(configuration)

@@ -12,20 +12,18 @@ from os import PathLike, fspath
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from elasticluster._compat.config_dict import from_dictionary, to_dictionary
-from elasticluster.config import clouds
-from elasticluster.config.configuration import Configuration, Template, TemplateSummary
+from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import DEFAULT_PATH, deploy_default
 from elasticluster.config.problems import Problem, build_error, sort_problems
-from elasticluster.config.source import select_new_specs
 from elasticluster.config.values import is_database
 from elasticluster.exceptions import ClusterNotFound, ConfigurationError
-from elasticluster.model import ClusterRecord, NodeSpec
 from elasticluster.naming import check_cluster_name
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
     from elasticluster.config.differences import Difference
+    from elasticluster.config.template import Template, TemplateSummary
+    from elasticluster.model import ClusterRecord, NodeSpec
     from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
     from elasticluster.repository import MultiDiskRepository, SqlRepository
 
@@ -95,7 +93,11 @@ class Creator:
 
     @cached_property
     def configuration(self) -> Configuration:
-        return self._conf() if callable(self._conf) else from_dictionary(self._conf)
+        if callable(self._conf):
+            return self._conf()
+        from elasticluster._compat.config_dict import from_dictionary
+
+        return from_dictionary(self._conf)
 
     @cached_property
     def cluster_conf(self) -> dict[str, Any]:
@@ -105,6 +107,8 @@ class Creator:
 
         Invalid templates are skipped with a warning. If all are invalid, an error lists their problems.
         """
+        from elasticluster._compat.config_dict import to_dictionary
+
         names = self.configuration.template_names()
         problems = {name: self.configuration.problems(name) for name in names}
         valid = [name for name in names if not problems[name]]
@@ -195,6 +199,7 @@ class Creator:
             UsageError: `counts` contains a kind that the template does not define.
         """
         from elasticluster.cluster import Cluster
+        from elasticluster.config import clouds
 
         resolved = self.load_template(template).with_counts(counts or {})
         record = resolved.to_record(check_cluster_name(name or template))
@@ -229,6 +234,8 @@ class Creator:
             ClusterConflict: `template` uses a different cloud.
             UsageError: the template does not define one of the kinds.
         """
+        from elasticluster.config.source import select_new_specs
+
         return select_new_specs(self, cluster.record, kinds, template)
 
     def load_cluster(self, cluster_name: str) -> Cluster:
@@ -242,6 +249,7 @@ class Creator:
             StateError: the stored record is unreadable.
         """
         from elasticluster.cluster._workflows.edits import draft_from_template
+        from elasticluster.config import clouds
 
         repository = self.create_repository()
         try:
@@ -301,6 +309,7 @@ class Creator:
             ConfigurationError: a check failed. The message lists every error.
         """
         from elasticluster.conf._preflight import check_record
+        from elasticluster.model import ClusterRecord
 
         record = cluster if isinstance(cluster, ClusterRecord) else cluster.record
         check_record(self.configuration, record, configure=configure)

@@ -10,9 +10,10 @@ import contextlib
 import shutil
 from collections.abc import Iterator
 
-from elasticluster.config.configuration import Configuration, Template
+from elasticluster.config.configuration import Configuration
 from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.tables import LIMIT_KEYS
+from elasticluster.config.template import Template
 from elasticluster.engine.hosts.claims import HOSTS, find_host_problems, find_host_shortage
 from elasticluster.engine.hosts.footprint import HostProvider
 from elasticluster.engine.limits.checks import describe_missing_prices, describe_unsafe_power_off

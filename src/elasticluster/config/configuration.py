@@ -1,4 +1,7 @@
-"""The :class:`Configuration` class: look up and validate templates, clouds and storage settings."""
+"""The :class:`Configuration` class: look up and validate templates, clouds and storage settings.
+
+The code that validates templates is imported on first use, because many commands need only ``[storage]``.
+"""
 
 from __future__ import annotations
 
@@ -11,23 +14,17 @@ from typing import TYPE_CHECKING, Self
 from elasticluster._settings.masking import MASK, format_config_value
 from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import parse_section, report_unknown_entries
-from elasticluster.config.counts import Counts
 from elasticluster.config.expand import Sections
 from elasticluster.config.problems import Problem, Report, build_error, did_you_mean, sort_problems
 from elasticluster.config.providers import is_available
 from elasticluster.config.reader import DEFAULT, Document, Section, config_files, read_files
-from elasticluster.config.resolve import TemplateResolver, check_cloud, check_login, check_overrides
-from elasticluster.config.setup_section import SetupSection, find_group_entries
 from elasticluster.config.tables import STORAGE_KEYS
-from elasticluster.config.template import Template, TemplateSummary
-from elasticluster.config.unused import unused_defaults
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
-from elasticluster.model import ComponentRef, Login
 
 if TYPE_CHECKING:
     from elasticluster.config.show import Part
-
-__all__ = ["Configuration", "Storage", "Template", "TemplateSummary"]
+    from elasticluster.config.template import Template, TemplateSummary
+    from elasticluster.model import ComponentRef
 
 _SECTION_TYPES = {"cloud": 1, "login": 1, "setup": 1, "cluster": 2}  # maximum number of /NAME parts
 _SINGLETONS = (DEFAULT, "storage")
@@ -113,6 +110,8 @@ class Configuration:
 
     def cloud(self, name: str) -> ComponentRef:
         """Return the provider name and arguments from a ``[cloud/NAME]`` section."""
+        from elasticluster.config.resolve import check_cloud
+
         sections = self._sections.select_by_prefix("cloud")
         if name not in sections:
             raise ConfigurationError(
@@ -178,6 +177,8 @@ class Configuration:
     @cached_property
     def _report(self) -> Report:
         """A :class:`Report` that combines the errors and warnings from all sections."""
+        from elasticluster.config.unused import unused_defaults
+
         combined = Report(list(self.general_problems))
         reports = [self._resolve_storage()[1], *map(self._check_section, self._sections)]
         for report in map(Report.sorted, reports):
@@ -191,6 +192,8 @@ class Configuration:
         return self._sections.select_by_prefix("cluster")
 
     def _resolve(self, name: str) -> tuple[Template, Report]:
+        from elasticluster.config.resolve import TemplateResolver
+
         if name not in self._clusters:
             raise self._not_found_error(name)
         resolver = TemplateResolver(self._clusters[name], self._sections)
@@ -212,6 +215,10 @@ class Configuration:
         return TemplateNotFound("\n".join([message, *map(str, [*self.general_problems, *typos])]), hint=hint)
 
     def _summarize(self, name: str, cluster: Section) -> TemplateSummary:
+        from elasticluster.config.counts import Counts
+        from elasticluster.config.setup_section import find_group_entries
+        from elasticluster.config.template import TemplateSummary
+
         counts = Counts(cluster, find_group_entries(cluster, self._sections))
         return TemplateSummary(
             name=name,
@@ -239,6 +246,10 @@ class Configuration:
 
     def _check_section(self, name: str) -> Report:
         """Check a section, whether or not a template uses it."""
+        from elasticluster.config.resolve import check_cloud, check_login
+        from elasticluster.config.setup_section import SetupSection
+        from elasticluster.model import Login
+
         unmatched = self._check_section_name(name)
         kind, *rest = name.split("/")
         if unmatched or name in _SINGLETONS or len(rest) > 1:  # kind sections are checked with their cluster
@@ -278,6 +289,8 @@ class Configuration:
         return [replace(problem, code="misspelled-section") if guess else problem]
 
     def _check_overrides(self, cloud: str) -> list[Problem]:
+        from elasticluster.config.resolve import check_overrides
+
         section = self._sections.select_by_prefix("cloud").get(cloud)
         return [*check_overrides(section)] if section else []
 

@@ -6,7 +6,8 @@ from collections.abc import Collection
 from typing import Protocol
 
 from elasticluster.config import clouds
-from elasticluster.config.configuration import Configuration, Template
+from elasticluster.config.configuration import Configuration
+from elasticluster.config.template import Template
 from elasticluster.exceptions import UsageError
 from elasticluster.model import ClusterRecord, NodeSpec, NodeState
 

@@ -20,8 +20,8 @@ from elasticluster.exceptions import ClusterNotFound, StateError
 from elasticluster.model import ClusterRecord
 from elasticluster.state.checks import load_readable
 from elasticluster.state.codec import decode, encode
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.files import ClusterFiles
-from elasticluster.state.formats import SUFFIXES
 from elasticluster.state.memory import MemoryStore
 from elasticluster.state.store import Conversion, DiskStore
 

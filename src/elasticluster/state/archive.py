@@ -21,6 +21,7 @@ from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.naming import check_cluster_name, is_uuid, printable
 from elasticluster.state import codec, formats
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.files import KEY, KNOWN_HOSTS
 from elasticluster.state.legacy import is_original, to_record
 from elasticluster.state.unzip import Member, archive_error, read_members
@@ -136,7 +137,7 @@ def _find_cluster_file(members: Mapping[str, Member], path: Path) -> str:
 def _detect_format(name: str) -> str:
     """Return the format for a file's extension, or an empty string if it is unknown."""
     suffix = PurePosixPath(name).suffix
-    return next((form for form, extension in formats.SUFFIXES.items() if extension == suffix), "")
+    return next((form for form, extension in SUFFIXES.items() if extension == suffix), "")
 
 
 def _member_data(members: Mapping[str, Member], name: str) -> bytes:

@@ -9,13 +9,16 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator
 from functools import partial
+from typing import TYPE_CHECKING
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked
 from elasticluster.model import ClusterRecord
 from elasticluster.state.codec import CURRENT_VERSION
 from elasticluster.state.lock import acquire_with_retry
+
+if TYPE_CHECKING:
+    from elasticluster.engine.ports import ClusterStore
 
 _PROBE_TIME = 1  # seconds; a process that only tests a lock holds it for much less
 

@@ -12,9 +12,7 @@ from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.model import Json
 from elasticluster.naming import printable
 from elasticluster.state.codec import corrupt
-
-SUFFIXES: Mapping[str, str] = {"json": ".json", "yaml": ".yaml", "pickle": ".pickle"}
-"""Snapshot file extensions by format."""
+from elasticluster.state.directory import SUFFIXES
 
 _Parser: TypeAlias = Callable[[bytes], Json]
 

@@ -19,6 +19,7 @@ from elasticluster.model import Json
 from elasticluster.naming import check_cluster_name
 from elasticluster.state import codec, formats
 from elasticluster.state.checks import read_owned
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.files import KNOWN_HOSTS
 
 ORIGINAL = 0
@@ -57,7 +58,7 @@ class Snapshots:
     directory: Path
 
     def path(self, name: str, form: str) -> Path:
-        return self.directory / f"{check_cluster_name(name)}{formats.SUFFIXES[form]}"
+        return self.directory / f"{check_cluster_name(name)}{SUFFIXES[form]}"
 
     def stat_files(self, name: str) -> SnapshotStats:
         """List a cluster's snapshot files without reading them.
@@ -68,7 +69,7 @@ class Snapshots:
 
     def _scan(self, name: str) -> SnapshotStats:
         found = []
-        for form in formats.SUFFIXES:
+        for form in SUFFIXES:
             path = self.path(name, form)
             with file_errors("read", path):
                 try:

@@ -25,19 +25,20 @@ from elasticluster.exceptions import (
     StateError,
 )
 from elasticluster.model import ClusterRecord, Json
-from elasticluster.naming import CLUSTER_NAME_RE, new_uuid, printable
+from elasticluster.naming import new_uuid, printable
 from elasticluster.state import codec, formats, journal
 from elasticluster.state.checks import changed_nodes, check_same, not_found, read_owned
 from elasticluster.state.clients import reject_earlier_clients
+from elasticluster.state.directory import SUFFIXES, list_names
 from elasticluster.state.files import ClusterFiles, remove
 from elasticluster.state.lock import acquire_with_retry, is_held, process_lock
 from elasticluster.state.snapshot import ORIGINAL, Snapshot, Snapshots, SnapshotStats
 
 _JOURNAL = ".journal"
 _LOCK = ".lock"
-_BACKUP_SUFFIXES = tuple(f"{suffix}.original" for suffix in formats.SUFFIXES.values())
+_BACKUP_SUFFIXES = tuple(f"{suffix}.original" for suffix in SUFFIXES.values())
 # Files written atomically through a temporary file, in deletion order (snapshots last).
-_ATOMIC_SUFFIXES = (*_BACKUP_SUFFIXES, *formats.SUFFIXES.values())
+_ATOMIC_SUFFIXES = (*_BACKUP_SUFFIXES, *SUFFIXES.values())
 
 _write_lock = threading.RLock()
 """Serializes writer threads; the file lock only excludes other processes."""
@@ -105,11 +106,7 @@ class DiskStore(ClusterFiles):
 
     def names(self) -> list[str]:
         """Return the sorted cluster names without reading any snapshots."""
-        with file_errors("read", self.path):
-            found = os.listdir(self.path) if self.path.exists() else []  # noqa: PTH208 - names, not paths
-        suffixes = [formats.SUFFIXES[form] for form in self._forms]
-        names = {file.removesuffix(suffix) for file in found for suffix in suffixes if file.endswith(suffix)}
-        return sorted(name for name in names if CLUSTER_NAME_RE.fullmatch(name))
+        return list_names(self.path, self._forms)
 
     def load(self, name: str) -> ClusterRecord:
         """Load a cluster's latest state without locking it."""

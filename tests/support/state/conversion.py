@@ -10,9 +10,10 @@ from tests.support.paths import STATE_SAMPLES
 
 from elasticluster.model import ClusterRecord, NodeRecord
 from elasticluster.state import formats
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.store import DiskStore
 
-FORMS = tuple(formats.SUFFIXES)
+FORMS = tuple(SUFFIXES)
 
 
 def version1() -> dict[str, object]:
@@ -24,7 +25,7 @@ def store_version1(path: Path, form: str) -> DiskStore:
     """Write a version 1 snapshot and a journal that changes a port."""
     path.mkdir(exist_ok=True)
     document = version1()
-    (path / f"slurm{formats.SUFFIXES[form]}").write_bytes(formats.dump(document, form))
+    (path / f"slurm{SUFFIXES[form]}").write_bytes(formats.dump(document, form))
     node = document["cluster"]["nodes"][0] | {"ssh_port": 4711}  # type: ignore[index]
     line = json.dumps({"generation": "g1", "nodes": [node]}).encode()
     (path / "slurm.journal").write_bytes(b"%08x %s\n" % (binascii.crc32(line), line))

@@ -8,7 +8,8 @@ import shlex
 
 import pytest
 
-from elasticluster.cli.app import COMMAND_GROUPS, build_parser, main
+from elasticluster.cli.app import build_parser, main
+from elasticluster.cli.catalog import GROUPS
 
 pytestmark = pytest.mark.lowest_versions
 
@@ -61,7 +62,7 @@ def run(capsys: pytest.CaptureFixture[str], *argv: str) -> tuple[object, str]:
 
 def test_help_lists_each_command_once_under_its_group(capsys: pytest.CaptureFixture[str]) -> None:
     _, text = run(capsys, "--help")
-    for title, commands in COMMAND_GROUPS.items():
+    for title, commands in GROUPS.items():
         section = text.split(f"\n{title}:\n")[1].split("\n\n")[0]
         assert re.findall(r"(?m)^  (\S+)", section) == [command.name for command in commands]
     assert text.count("remove-node") == 1

@@ -12,7 +12,8 @@ from typing import Any
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.cli.app import COMMANDS, build_parser, main
+from elasticluster.cli.app import build_parser, main
+from elasticluster.cli.catalog import COMMANDS
 from elasticluster.exceptions import UsageError
 from elasticluster.subcommands import AbstractCommand, ListClusters, Stop
 
@@ -150,7 +151,7 @@ def test_broken_plugin_is_skipped_with_a_warning_naming_its_package(
     assert output.out == "good 0 None\n"
     assert output.err == snapshot(name, "odd", "2.5", problem)
     parser, commands = build_parser(argparse.Namespace())
-    assert {type(command) for command in commands.values()} >= set(COMMANDS)
+    assert {type(command) for command in commands.values()} >= {entry.load() for entry in COMMANDS.values()}
     assert name not in commands
     assert parser.format_help().count(f"\n  {name} ") == 0
 

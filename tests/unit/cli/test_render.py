@@ -6,7 +6,7 @@ from tests.support.snapshots import Snapshot
 
 from elasticluster.cli import render
 from elasticluster.cli.data import cluster_data
-from elasticluster.config.configuration import TemplateSummary
+from elasticluster.config.template import TemplateSummary
 from elasticluster.engine.plan import Batch, StartPlan, StopPlan
 from elasticluster.model import (
     ClusterRecord,

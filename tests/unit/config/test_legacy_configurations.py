@@ -8,7 +8,8 @@ from typing import NamedTuple
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.config.configuration import Configuration, Template
+from elasticluster.config.configuration import Configuration
+from elasticluster.config.template import Template
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
 from elasticluster.setup.systems import catalog

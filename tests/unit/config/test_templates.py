@@ -4,7 +4,8 @@ from types import SimpleNamespace
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.config.configuration import Configuration, Storage, Template
+from elasticluster.config.configuration import Configuration, Storage
+from elasticluster.config.template import Template
 from elasticluster.exceptions import UsageError
 from elasticluster.model import ComponentRef, Login, NodeSpec
 

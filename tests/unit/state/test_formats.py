@@ -14,7 +14,8 @@ from tests.support.paths import STATE_SAMPLES
 from tests.support.snapshots import Snapshot
 
 from elasticluster.exceptions import ConfigurationError, StateError
-from elasticluster.state.formats import SUFFIXES, dump, parse
+from elasticluster.state.directory import SUFFIXES
+from elasticluster.state.formats import dump, parse
 from elasticluster.state.store import DiskStore
 
 SCALARS = (

@@ -21,11 +21,12 @@ from elasticluster.exceptions import ClusterConflict, StateError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeState
 from elasticluster.state import formats
 from elasticluster.state.codec import CURRENT_VERSION
+from elasticluster.state.directory import SUFFIXES
 from elasticluster.state.legacy import to_record
 from elasticluster.state.store import DiskStore
 
 SAMPLES = STATE_SAMPLES / "original"
-FORMS = tuple(formats.SUFFIXES)
+FORMS = tuple(SUFFIXES)
 KEY_A, KEY_B = (f"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI{letter * 43}" for letter in "AB")
 RUNNING, PLANNED, PAUSED = NodeState.RUNNING, NodeState.PLANNED, NodeState.PAUSED
 

@@ -20,7 +20,8 @@ from tests.support.state.mutations import JSON, altered, damaged
 
 from elasticluster.exceptions import StateError
 from elasticluster.state.codec import encode
-from elasticluster.state.formats import SUFFIXES, dump
+from elasticluster.state.directory import SUFFIXES
+from elasticluster.state.formats import dump
 from elasticluster.state.store import DiskStore
 
 STORED: Any = json.loads((STATE_SAMPLES / "version2.json").read_text()) | {"generation": "g"}
