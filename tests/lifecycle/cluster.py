@@ -11,7 +11,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
@@ -40,6 +40,7 @@ class ClusterUnderTest:
         kind: the node kind that is resized.
         timeout: seconds to wait for a condition. Commands get five times as long.
         shared_storage: a storage location to use instead of one in `directory`.
+        program: the command that runs ElastiCluster.
     """
 
     name: str
@@ -50,6 +51,7 @@ class ClusterUnderTest:
     kind: str = "compute"
     timeout: float = 180
     shared_storage: str = ""
+    program: Sequence[str] = (sys.executable, "-m", "elasticluster")
 
     @property
     def storage(self) -> Path:
@@ -64,7 +66,7 @@ class ClusterUnderTest:
         return self.directory / "commands.log"
 
     def build_command(self, *args: str) -> list[str]:
-        return [sys.executable, "-m", "elasticluster", "-c", str(self.config), "-s", self._location, *args]
+        return [*self.program, "-c", str(self.config), "-s", self._location, *args]
 
     @contextlib.contextmanager
     def _spawn(self, command: list[str], **streams: Any) -> Iterator[subprocess.Popen[str]]:

@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import re
+import shlex
 import shutil
 import signal
 import sqlite3
@@ -14,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.support.fork_server import build_cli_command
 from tests.support.paths import RELEASED, ROOT
 from tests.support.released.interface import INVENTORIES, describe_arguments
 from tests.support.released.record import INPUTS, RELEASES, Home, calls
@@ -32,7 +34,7 @@ def source(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def home(tmp_path: Path) -> Iterator[Home]:
-    yield Home(tmp_path)
+    yield Home(tmp_path, shlex.join(build_cli_command(os.environ)))
     for process in tmp_path.glob("machines/*/pid"):  # of a cluster that was not stopped, as something failed
         with contextlib.suppress(ProcessLookupError):
             os.kill(int(process.read_text()), signal.SIGKILL)

@@ -12,6 +12,7 @@ from pathlib import Path
 from tests.lifecycle.cluster import ClusterUnderTest
 from tests.lifecycle.driver import BaseDriver
 from tests.lifecycle.suite import STEPS, Lifecycle
+from tests.support.fork_server import build_cli_command
 
 KEEP = os.environ.get("LIFECYCLE_KEEP")
 CONFIGURATION = """
@@ -45,6 +46,8 @@ def open_cluster(home: Path, *, setup: str, **settings: object) -> Iterator[Clus
     setup = "\n".join(line.strip() for line in setup.splitlines())
     (home / "config").write_text(CONFIGURATION.format(setup=setup, **settings))
     cluster = ClusterUnderTest("lifecycle", "test", home / "config", home, os.environ | {"HOME": str(home)})
+    if not KEEP:  # otherwise, the command in the note must outlast this process
+        cluster.program = build_cli_command(cluster.environment)
     stop = ("stop", "--yes", "--force", cluster.name)
     try:
         yield cluster

@@ -8,7 +8,6 @@ import json
 import os
 import shlex
 import subprocess
-import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -19,6 +18,7 @@ from typing import Any
 
 from tests.clouds.template import ON_MACHINES
 from tests.support.e2e.python_index import locked_index
+from tests.support.fork_server import run_cli
 
 from elasticluster.cluster._managed import layout
 from elasticluster.cluster._managed.bundle import LOCKS
@@ -67,9 +67,7 @@ class ManagedCluster:
         return {**os.environ, **self.cloud.environment, "HOME": str(self.home)}
 
     def run(self, *args: str, **environment: str) -> subprocess.CompletedProcess[str]:
-        command = [sys.executable, "-m", "elasticluster", *args]
-        env = self.environment | environment
-        return subprocess.run(command, env=env, input="", capture_output=True, text=True, check=False)
+        return run_cli(args, env=self.environment | environment)
 
     def ok(self, *args: str, **environment: str) -> str:
         """Run a command that must succeed, and return all its output."""

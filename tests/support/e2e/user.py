@@ -7,6 +7,8 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
+from tests.support.fork_server import run_cli
+
 from elasticluster.config.default import deploy_default
 
 SPARING = """\
@@ -27,16 +29,7 @@ class User:
 
     def run(self, *args, stdin="", timeout=600):
         """Run a command to completion."""
-        command = [sys.executable, "-m", "elasticluster", *args]
-        return subprocess.run(
-            command,
-            env=self.environment(),
-            input=stdin,
-            capture_output=True,
-            text=True,
-            timeout=timeout,
-            check=False,
-        )
+        return run_cli(args, env=self.environment(), stdin=stdin, timeout=timeout)
 
     def begin(self, *args, **popen):
         """Start a command in the background."""

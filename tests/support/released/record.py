@@ -29,10 +29,12 @@ class Home:
 
     Args:
         path: an empty folder.
+        program: the shell command that runs ElastiCluster.
     """
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, program: str = "python -m elasticluster") -> None:
         self.path = path
+        self._program = program
         (path / ".elasticluster").mkdir()
         for name in ("config", "greet.yml"):
             shutil.copy(INPUTS / name, path / ".elasticluster")
@@ -42,7 +44,7 @@ class Home:
         found = os.pathsep.join(filter(None, [str(INPUTS), os.environ.get("PYTHONPATH")]))
         programs = os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]])
         return subprocess.run(
-            ["bash", "-c", line.replace("elasticluster", "python -m elasticluster", 1)],
+            ["bash", "-c", line.replace("elasticluster", self._program, 1)],
             cwd=self.path,
             env=os.environ
             | {"HOME": str(self.path), "ME": getpass.getuser(), "PATH": programs, "PYTHONPATH": found},
