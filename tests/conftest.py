@@ -6,11 +6,14 @@ from collections.abc import Iterator
 
 import pytest
 from hypothesis import HealthCheck, settings
+from tests.support.boto_cache import cache_service_descriptions
 from tests.support.snapshots import snapshot  # noqa: F401 - a fixture
 
 # Keep the cloud SDKs away from instance metadata servers.
 os.environ["NO_GCE_CHECK"] = "true"
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
+
+cache_service_descriptions()
 
 # Tests that are about the image cache set `image_cache_gb`, which takes precedence.
 os.environ["ELASTICLUSTER_IMAGE_CACHE_GB"] = "0"

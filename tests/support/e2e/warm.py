@@ -7,7 +7,6 @@ status, or the negated signal number if it was killed.
 from __future__ import annotations
 
 import atexit
-import functools
 import gc
 import importlib
 import json
@@ -126,13 +125,10 @@ def _use_docker() -> None:
 def _use_boto3() -> None:
     import boto3
     from botocore.client import ClientCreator
-    from botocore.loaders import JSONFileLoader, Loader
+    from tests.support.boto_cache import cache_service_descriptions
 
-    # Else each fork looks for all that is described, reads what is said of EC2, and makes a class of it.
-    read = functools.cache(JSONFileLoader().load_file)
-    JSONFileLoader.load_file = lambda _self, path: read(path)
-    known = functools.cache(Loader().list_available_services)
-    Loader.list_available_services = lambda _self, type_name: known(type_name)
+    # Otherwise each fork would read the description of EC2 and build its client class.
+    cache_service_descriptions()
     make, made = ClientCreator._create_client_class, {}
     ClientCreator._create_client_class = lambda self, name, model: (
         made.get(name) or made.setdefault(name, make(self, name, model))
