@@ -132,7 +132,7 @@ provide() { # provide NAME: try to install a prerequisite listed in tests/harnes
   docker) provide_engine && install_program docker docker-cli ;;
   sshd) install_server sshd ssh openssh-server ;;
   postgres) has_program initdb || install_server pg_ctlcluster postgresql postgresql ;;
-  zsh | fish | faketime | rsync) install_program "$1" "$1" ;;
+  zsh | fish | faketime | rsync | npm) install_program "$1" "$1" ;;
   browser) install_program chromedriver chromium chromium-driver ;;
   maven) install_program mvn maven default-jre-headless ;;
   iproute) install_program ip iproute2 && install_program nsenter util-linux ;;

@@ -38,6 +38,7 @@ PREREQUISITES = {
     "fish": (_probe_programs("fish"), "install fish"),
     "browser": (_probe_programs("chromedriver"), "install Chromium and chromedriver"),
     "maven": (_probe_programs("mvn"), "install Maven"),
+    "npm": (_probe_programs("npm", "node"), "install Node.js and npm"),
     "qemu": (
         _probe_programs("qemu-system-x86_64", "qemu-img", "genisoimage"),
         "install QEMU and genisoimage",
