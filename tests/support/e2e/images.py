@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import fcntl
 import subprocess
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import quote
 
 from docker import APIClient
 from docker.errors import ImageNotFound
@@ -13,6 +16,7 @@ from docker.errors import ImageNotFound
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
 
+LOCKS = Path(__file__).parents[3] / ".cache" / "image-locks"
 BARE_PACKAGES = ("systemd", "systemd-sysv", "openssh-server")
 MPI_PACKAGES = ("openmpi-bin",)  # as large as all the others together
 SLURM_PACKAGES = (
@@ -97,8 +101,7 @@ def release_image(client: APIClient, base: str, archive: Path) -> str:
 
 def built(client: APIClient, reference: str, recipe: str, *files: Path) -> str:
     """Build an image unless it exists, with `files` as the build context; return its reference."""
-    with Path(__file__).open("rb") as lock:  # several processes run tests
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with _lock(reference):
         try:
             client.inspect_image(reference)  # type: ignore[no-untyped-call]
         except ImageNotFound:
@@ -109,6 +112,15 @@ def built(client: APIClient, reference: str, recipe: str, *files: Path) -> str:
                 steps = list(client.build(path=folder, tag=reference, rm=True, forcerm=True, decode=True))
             assert not any("error" in step for step in steps), steps[-3:]
     return reference
+
+
+@contextlib.contextmanager
+def _lock(reference: str) -> Iterator[None]:
+    """Wait for any other process that is building this image."""
+    LOCKS.mkdir(parents=True, exist_ok=True)
+    with (LOCKS / quote(reference, safe="")).open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
 
 def _debian(client: APIClient, release: str, packages: tuple[str, ...]) -> str:
