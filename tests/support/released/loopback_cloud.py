@@ -31,6 +31,7 @@ MaxSessions {max_sessions}
 PasswordAuthentication no
 StrictModes no
 UsePAM no
+SetEnv HOME={home}
 Subsystem sftp internal-sftp
 """
 
