@@ -1,10 +1,36 @@
-"""Pytest plugin that reports the time per group and the reasons for skipped tests."""
+"""Pytest plugin that reports failures at once, and at the end the time per group and the reasons for skips."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 
 import pytest
+
+
+class FailurePrinter:
+    """Prints a traceback without waiting for the end of a long run."""
+
+    def __init__(self, reporter: pytest.TerminalReporter) -> None:
+        self._reporter = reporter
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if report.failed:
+            self._reporter.write(
+                f"\nFAILED in {report.when}: {report.nodeid}\n{report.longreprtext}\n", flush=True
+            )
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.getgroup("elasticluster").addoption(
+        "--report-at-once", action="store_true", help="print each failure when it occurs"
+    )
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    config = session.config
+    if config.option.report_at_once and not hasattr(config, "workerinput"):
+        config.pluginmanager.register(FailurePrinter(config.pluginmanager.get_plugin("terminalreporter")))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

@@ -177,3 +177,10 @@ def test_shared_fixture_is_torn_down_in_the_namespace_of_its_setup(run_pytest, t
 
 def test_pytest_fails_if_every_test_is_skipped(run_pytest) -> None:
     assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED
+
+
+def test_failure_can_be_reported_before_the_next_test_starts(run_pytest, tmp_path) -> None:
+    (tmp_path / "tests/unit/test_new.py").write_text("def test_first(): 1 / 0\ndef test_second(): pass\n")
+    early, _ = run_pytest("--report-at-once tests/unit/test_new.py").stdout.split("::test_second")
+    assert "FAILED in call: tests/unit/test_new.py::test_first" in early
+    assert "ZeroDivisionError" in early
