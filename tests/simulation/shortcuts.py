@@ -5,9 +5,11 @@ import gettext
 import zlib
 from concurrent.futures import Executor, Future
 
-from elasticluster._util import pool
+from elasticluster import packages
+from elasticluster._util import pool, remote
 from elasticluster.engine.wait import SystemClock
 from elasticluster.setup import bake, image_inputs
+from elasticluster.state import formats, snapshot
 from elasticluster.state.snapshot import Snapshots
 from elasticluster.state.store import DiskStore
 
@@ -19,6 +21,8 @@ _PURE = [
     (bake, "load_image_inputs"),
     (bake, "_identify_file"),
     (Snapshots, "path"),
+    (formats, "parse"),
+    (packages, "_may_have_plugins"),
 ]
 
 
@@ -45,6 +49,9 @@ def _cache(function):
 def apply_shortcuts(patch):
     for owner, name in _PURE:
         patch.setattr(owner, name, _cache(getattr(owner, name)))
+    collect = _cache(remote._collect_modules)
+    patch.setattr(remote, "_collect_modules", lambda names: collect(tuple(names)))
+    patch.setattr(snapshot, "SUFFIXES", {"json": ".json"})  # no sequence stores another format
     patch.setattr(pool, "ThreadPoolExecutor", _InlineExecutor)
     sleep, decode, records = SystemClock.sleep, DiskStore._decode, {}
 

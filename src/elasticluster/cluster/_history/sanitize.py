@@ -9,7 +9,7 @@ import contextlib
 import json
 import os
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from urllib.parse import quote
 
@@ -40,9 +40,16 @@ def find_secrets(record: ClusterRecord, access: ComponentRef) -> set[str]:
 
 def mask(text: str, secrets: Collection[str]) -> str:
     """Mask `secrets`, key material, and whatever looks like a password."""
+    return _mask(text, _sort_spellings(secrets))
+
+
+def _sort_spellings(secrets: Collection[str]) -> list[str]:
+    return sorted({text for secret in secrets for text in _list_spellings(secret)}, key=len, reverse=True)
+
+
+def _mask(text: str, spellings: Sequence[str]) -> str:
     text = _KEY_RE.sub(MASK, text)
-    spellings = {spelling for secret in secrets for spelling in _list_spellings(secret)}
-    for secret in sorted(spellings, key=len, reverse=True):
+    for secret in spellings:
         if len(secret) >= _LONG:
             text = text.replace(secret, MASK)
         elif _SHORT_SECRET_RE.fullmatch(secret):
@@ -76,14 +83,19 @@ def describe_record(record: ClusterRecord, secrets: Collection[str]) -> Json:
 
 def mask_values(value: Json, secrets: Collection[str]) -> Json:
     """Return a JSON document with all its strings masked."""
-    if isinstance(value, Mapping):
-        return {
-            name: MASK if item and name == "image_userdata" else mask_values(item, secrets)
-            for name, item in value.items()
-        }
-    if isinstance(value, list | tuple):
-        return [mask_values(item, secrets) for item in value]
-    return mask(value, secrets) if isinstance(value, str) and value else value
+    spellings = _sort_spellings(secrets)
+
+    def convert(part: Json) -> Json:
+        if isinstance(part, Mapping):
+            return {
+                name: MASK if item and name == "image_userdata" else convert(item)
+                for name, item in part.items()
+            }
+        if isinstance(part, list | tuple):
+            return [*map(convert, part)]
+        return _mask(part, spellings) if isinstance(part, str) and part else part
+
+    return convert(value)
 
 
 def _get_cloud_keys(record: ClusterRecord) -> dict[str, Key]:

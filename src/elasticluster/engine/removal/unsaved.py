@@ -31,6 +31,7 @@ from elasticluster.exceptions import KeypairError, ReadinessError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 from elasticluster.naming import format_names, printable
 
+# Both are part of the stored format of `NodeRecord.pending_uploads`: rewording them needs a migration.
 _UNKNOWN = "cannot tell whether it has pending uploads"
 _THEN = ", and then: "
 
