@@ -77,10 +77,14 @@ def connection_options(
 
 
 def build_ssh_options(
-    target: SshTarget, known_hosts: str, extra_settings: Mapping[str, str], given: Sequence[str] = ()
+    target: SshTarget,
+    known_hosts: str,
+    extra_settings: Mapping[str, str] = NOTHING,
+    given: Sequence[str] = (),
+    program: str = "ssh",
 ) -> list[str]:
-    """Return an ``ssh`` command line up to the destination, as programs such as rsync take it."""
-    return ["ssh", *connection_options(target, known_hosts, extra_settings, given)]
+    """Return an ``ssh`` or ``sftp`` command line up to the destination, as programs such as rsync take it."""
+    return [program, *connection_options(target, known_hosts, extra_settings, given)]
 
 
 def build_ssh_argv(
@@ -89,7 +93,7 @@ def build_ssh_argv(
     extra_settings: Mapping[str, str] = NOTHING,
     command: RemoteCommand | None = None,
     *,
-    program: str = "",
+    program: str = "ssh",
     given: Sequence[str] = (),
     gateway_settings: Mapping[str, str] | None = None,
 ) -> list[str]:
@@ -103,8 +107,8 @@ def build_ssh_argv(
     if target.via and gateway_settings is not None:
         proxy = build_proxy_command(target.via, known_hosts, gateway_settings)
         extra_settings = {**extra_settings, "ProxyCommand": proxy}
-    default, *arguments = build_ssh_options(target, known_hosts, extra_settings, given)
-    return [program or default, *arguments, destination(target), *([command.encode()] if command else [])]
+    argv = build_ssh_options(target, known_hosts, extra_settings, given, program)
+    return [*argv, destination(target), *([command.encode()] if command else [])]
 
 
 def share(socket: Path | str) -> dict[str, str]:

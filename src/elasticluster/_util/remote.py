@@ -105,6 +105,11 @@ def mark_stderr(command: str) -> str:
     return f"echo {_MARKER} >&2; {command}"
 
 
+def is_complete(stdout: str) -> bool:
+    """Return whether the output shows that an encoded command has run to its end."""
+    return stdout.count(_MARKER) > 1
+
+
 def extract_output(stdout: str) -> str:
     """Strip whatever the login shell printed around the output of an encoded command."""
     return stdout.replace("\r\n", "\n").split(f"{_MARKER}\n", 1)[-1].rsplit(_MARKER, 1)[0]

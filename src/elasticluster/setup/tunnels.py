@@ -13,7 +13,7 @@ import time
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination, quote_path
+from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, build_ssh_argv, quote_path
 from elasticluster._util.subprocesses import child
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import build_ssh_targets
@@ -52,8 +52,7 @@ def tunnels(run_dir: Path, job: SetupJob, names: Collection[str]) -> Iterator[di
 @contextlib.contextmanager
 def _open_tunnel(socket: Path, gateway: SshTarget, job: SetupJob) -> Iterator[bool]:
     control = {**_MASTER, "ControlPath": quote_path(str(socket))}
-    options = connection_options(gateway, job.known_hosts_path, {**UNATTENDED, **control})
-    argv = ["ssh", "-N", *options, destination(gateway)]
+    argv = build_ssh_argv(gateway, job.known_hosts_path, {**UNATTENDED, **control}, given=["-N"])
     devnull = subprocess.DEVNULL
     environment = {**os.environ, **ENVIRONMENT}
     with child(argv, env=environment, stdin=devnull, stdout=devnull, stderr=devnull) as master:

@@ -6,11 +6,13 @@ import contextlib
 import getopt
 import logging
 import weakref
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias
 
-from elasticluster._util.openssh import connection_options, destination, settings
+from elasticluster._util import openssh
+from elasticluster._util.openssh import build_ssh_argv, build_ssh_options, settings
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 from elasticluster.ssh.connection import SshError
@@ -20,9 +22,14 @@ from elasticluster.ssh.tunnel import logged_in
 if TYPE_CHECKING:
     import paramiko
 
+_FindSocket: TypeAlias = Callable[[SshTarget], Path | None]
+
 _SSH_OPTIONS = "1246AaB:b:Cc:D:E:e:F:fGgI:i:J:Kkl:L:m:MNnO:o:P:p:Q:qR:S:sTtVvW:w:XxYy"
 _SFTP_OPTIONS = "1246AaB:b:Cc:D:F:fhi:J:l:No:P:pqR:rS:s:vX:"
 """getopt strings for ``ssh`` and ``sftp``, from the OpenSSH 9.9 manual pages."""
+
+_SESSION_OPTIONS = {"ssh": {"-n", "-q", "-T", "-t"}, "sftp": {"-a", "-b", "-f", "-p", "-q", "-r"}}
+"""The options that work on a connection that was opened without them."""
 
 _EXPLICIT_DEFAULTS = {
     "ProxyCommand": "none",  # also disables ProxyJump
@@ -43,29 +50,34 @@ Use only options that OpenSSH 8.0 supports: one unknown option invalidates the w
 _log = logging.getLogger(__name__)
 
 
-def ssh_command(target: SshTarget, known_hosts: str, args: Sequence[str] = ()) -> list[str]:
+def ssh_command(
+    target: SshTarget, known_hosts: str, args: Sequence[str] = (), *, reuse: _FindSocket | None = None
+) -> list[str]:
     """Return the command line that opens a shell on a node, or runs a command there.
 
     Args:
         args: ``ssh`` options, which override the defaults, followed by an optional command.
+        reuse: returns the socket of an open connection. It is called only if the options allow using one.
     """
     options, command = _split_options("ssh", args, _SSH_OPTIONS)
-    return [
-        "ssh",
-        *connection_options(target, known_hosts, given=options),
-        destination(target),
-        *(["--", *command] if command else []),
-    ]
+    argv = build_ssh_argv(target, known_hosts, given=[*options, *_share("ssh", options, target, reuse)])
+    return [*argv, "--", *command] if command else argv
 
 
 def sftp_command(
-    target: SshTarget, known_hosts: str, args: Sequence[str] = (), *, batch: bool = False
+    target: SshTarget,
+    known_hosts: str,
+    args: Sequence[str] = (),
+    *,
+    batch: bool = False,
+    reuse: _FindSocket | None = None,
 ) -> list[str]:
     """Return the command line that opens a file-transfer session with a node.
 
     Args:
         args: ``sftp`` options, followed by at most one remote path.
         batch: stop and fail at the first failed command on standard input.
+        reuse: as for :func:`ssh_command`.
     """
     options, paths = _split_options("sftp", args, _SFTP_OPTIONS)
     if batch and "-b" not in options:
@@ -77,7 +89,19 @@ def sftp_command(
         )
     host = f"[{target.host}]" if ":" in target.host else target.host
     remote = f"{target.user}@{host}" + (f":{paths[0]}" if paths else "")
-    return ["sftp", *connection_options(target, known_hosts, given=options), remote]
+    return [
+        *build_ssh_options(
+            target, known_hosts, given=[*options, *_share("sftp", options, target, reuse)], program="sftp"
+        ),
+        remote,
+    ]
+
+
+def _share(program: str, given: Sequence[str], target: SshTarget, reuse: _FindSocket | None) -> list[str]:
+    """Return the options that use an open connection, if there is one and the user's options allow it."""
+    flags = {word for word in given if word.startswith("-") and word != "-"}
+    socket = reuse(target) if reuse and flags <= _SESSION_OPTIONS[program] else None
+    return openssh.options(openssh.share(socket)) if socket else []
 
 
 def _split_options(program: str, args: Sequence[str], optstring: str) -> tuple[list[str], list[str]]:

@@ -43,15 +43,18 @@ class Master:
         path: where to create the control socket. Other files get the same name with a suffix.
         gateway: the open connection to the target's gateway, if it has one.
         interactive: whether OpenSSH may prompt on the terminal, for example for a jump host's password.
+        keepalive: whether to close the connection if the server stops responding.
 
     Attributes:
         opened: when the login succeeded, as a :func:`time.monotonic` value.
     """
 
-    def __init__(self, target: SshTarget, path: Path, gateway: Master | None, *, interactive: bool) -> None:
+    def __init__(
+        self, target: SshTarget, path: Path, gateway: Master | None, *, interactive: bool, keepalive: bool
+    ) -> None:
         self.target, self.path, self.gateway = target, path, gateway
         self.opened = math.inf
-        self._interactive = interactive
+        self._interactive, self._keepalive = interactive, keepalive
         self._known_hosts, self._messages = path.with_suffix(".keys"), path.with_suffix(".log")
         self._lock = threading.Lock()
         self._failure: UnreachableError | None = None
@@ -87,7 +90,7 @@ class Master:
         return {
             "BatchMode": "no" if self._interactive else "yes",
             "ConnectTimeout": str(math.ceil(2 * self.target.timeout)),  # also covers the key exchange
-            "ServerAliveInterval": "15",
+            "ServerAliveInterval": "15" if self._keepalive else "0",
             "LogLevel": "ERROR",
             **({"ProxyCommand": self._get_proxy_command()} if self.gateway else {}),
         }

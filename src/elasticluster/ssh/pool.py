@@ -9,8 +9,9 @@ import os
 import threading
 import time
 import weakref
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+from pathlib import Path
 
 from elasticluster._util.socket_directory import SocketDirectory
 from elasticluster.model import Layer, SshTarget
@@ -45,8 +46,8 @@ class _Entry:
 class Pool:
     """Keeps one connection to each node, and more while concurrent commands exceed a connection's limit."""
 
-    def __init__(self, *, interactive: bool) -> None:
-        self._interactive = interactive
+    def __init__(self, create_master: Callable[[SshTarget, Path, Master | None], Master]) -> None:
+        self._create_master = create_master
         self.forget()
         _pools.add(self)
 
@@ -65,11 +66,14 @@ class Pool:
                 entry.retired = True
         self._close_unused()
 
-    def keep_until_exit(self) -> None:
-        """Leave the connections to the program that is about to replace this one with ``exec``."""
-        if self._directory:
-            self._directory.keep_until_exit()
+    def hand_over(self, target: SshTarget) -> Path | None:
+        """If the target is connected, give up the connections, which stay open until this process exits."""
+        paths = [entry.master.path for entry in self._entries if entry.master.target == target]
+        if not (paths and self._directory):
+            return None
+        self._directory.keep_until_exit()
         self.forget()
+        return paths[-1]
 
     @contextlib.contextmanager
     def reserve(self, target: SshTarget) -> Iterator[Master]:
@@ -187,7 +191,7 @@ class Pool:
         else:
             self._directory = self._directory or SocketDirectory()
             path = self._directory.sockets / f"{next(self._numbers):x}"
-            entry = _Entry(Master(target, path, gateway, interactive=self._interactive))
+            entry = _Entry(self._create_master(target, path, gateway))
         self._entries.append(entry)
         return entry
 

@@ -7,19 +7,22 @@ import io
 import os
 import time
 import weakref
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager
+from functools import partial
+from pathlib import Path
 from typing import IO, Any, NamedTuple, Self
 
 from elasticluster._util.openssh import NOTHING
-from elasticluster._util.remote import RemoteCommand, extract_output
+from elasticluster._util.remote import RemoteCommand, extract_output, is_complete
 from elasticluster.exceptions import UsageError
-from elasticluster.model import SshTarget
+from elasticluster.model import Layer, SshTarget
 from elasticluster.ssh.errors import (
     CommandFailedError,
     ConnectionLostError,
     NoResponseError,
     ReplyTooLargeError,
+    UnreachableError,
 )
 from elasticluster.ssh.master import Master
 from elasticluster.ssh.multiplexing import Channel
@@ -30,6 +33,7 @@ MAX_REPLY = 2**26  # bytes
 _MAX_ERRORS = 2**16  # bytes of standard error that are kept, from its end
 _MAX_COMMAND = 2**17 - 1  # bytes; Linux's limit for one argument, which is how sshd passes it to the shell
 _BUFFER_SIZE = 2**16
+_TICK = 1  # seconds
 
 
 class Reply(NamedTuple):
@@ -50,10 +54,11 @@ class Runner:
 
     Args:
         interactive: whether OpenSSH may prompt on the terminal.
+        keepalive: whether to give up a connection after 45 seconds without a sign of life.
     """
 
-    def __init__(self, *, interactive: bool = False) -> None:
-        self._pool = Pool(interactive=interactive)
+    def __init__(self, *, interactive: bool = False, keepalive: bool = True) -> None:
+        self._pool = Pool(partial(Master, interactive=interactive, keepalive=keepalive))
         weakref.finalize(self, self._pool.close)
 
     def __enter__(self) -> Self:
@@ -95,23 +100,35 @@ class Runner:
                     stream.write(data)
             channel.close_input()
             stdout = stream.readall().decode(errors="replace")
-            text = stdout if isinstance(command, str) else extract_output(stdout)
-            return Reply(stream.wait(), text, channel.errors.decode(errors="replace"))
+            status, stderr = stream.wait(), channel.errors.decode(errors="replace")
+        if isinstance(command, str):
+            return Reply(status, stdout, stderr)
+        if not (status or is_complete(stdout)):  # empty output would pass for an answer
+            raise CommandFailedError(target.name, "the login shell exited without running the command")
+        return Reply(status, extract_output(stdout), stderr)
 
     @contextlib.contextmanager
     def open(
-        self, target: SshTarget, command: RemoteCommand | str, *, silence: float | None, limit: int | None
+        self,
+        target: SshTarget,
+        command: RemoteCommand | str,
+        *,
+        silence: float,
+        limit: int | None,
+        on_silence: Callable[[float], None] | None = None,
     ) -> Iterator[Session]:
         """Start a command for a dialogue or a transfer.
 
         Args:
-            silence: the seconds that reading, writing or waiting may take without any progress. None is only
-                for work that the user has requested and can interrupt, and whose steps may take any time.
+            silence: the seconds that reading, writing or waiting may take without any progress.
             limit: the bytes of output in all. None is only for the contents of files, or if the caller limits
                 each read.
+            on_silence: called in the waiting thread about once a second, with the seconds of silence so far.
         """
         with self.start(target, command) as channel:
-            session = Session(_Stream(target.name, channel, silence, limit, is_deadline=False))
+            stream = _Stream(target.name, channel, silence, limit, is_deadline=False)
+            stream.on_silence = on_silence
+            session = Session(stream)
             try:
                 yield session
             finally:
@@ -131,9 +148,20 @@ class Runner:
         """Log in if necessary, and reserve one session on the connection for another program."""
         return self._pool.reserve(target)
 
-    def keep_until_exit(self) -> None:
-        """Leave the connections to the program that is about to replace this one with ``exec``."""
-        self._pool.keep_until_exit()
+    def presents_pinned_key(self, target: SshTarget) -> bool:
+        """Return whether the node is still at the target's address.
+
+        This logs in, and keeps the connection. sshd would block a client that only fetched its key too often.
+        """
+        try:
+            with self.connect(target):
+                return True
+        except UnreachableError as error:
+            return error.layer is Layer.LOGIN
+
+    def hand_over(self, target: SshTarget) -> Path | None:
+        """Keep an open connection for the program that will replace this one. Return its socket, if any."""
+        return self._pool.hand_over(target)
 
 
 class Session:
@@ -167,9 +195,10 @@ class _Stream(io.RawIOBase):
     """Reads from and writes to a channel, and enforces the limits."""
 
     def __init__(
-        self, node: str, channel: Channel, seconds: float | None, limit: int | None, *, is_deadline: bool
+        self, node: str, channel: Channel, seconds: float, limit: int | None, *, is_deadline: bool
     ) -> None:
         self.channel = channel
+        self.on_silence: Callable[[float], None] | None = None
         self._node, self._seconds, self._limit, self._is_deadline = node, seconds, limit, is_deadline
         self._since, self._consumed = time.monotonic(), 0
 
@@ -194,6 +223,8 @@ class _Stream(io.RawIOBase):
         return len(data)
 
     def wait(self) -> int:
+        if self._limit is None:  # what nobody reads is not a file's contents
+            self._limit = self._consumed + MAX_REPLY
         while output := self._await_output():
             self._consume(len(output))
         if self.channel.status is None:
@@ -216,10 +247,13 @@ class _Stream(io.RawIOBase):
 
     def _exchange(self, data: bytes | memoryview = b"") -> int:
         channel = self.channel
-        remaining = None if self._seconds is None else self._since + self._seconds - time.monotonic()
-        if remaining is not None and remaining <= 0:
+        if (waited := time.monotonic() - self._since) >= self._seconds:
             raise NoResponseError(self._node, f"did not respond within {self._seconds:g} s")
-        sent = channel.exchange(remaining, data, read=len(channel.output) <= (self._limit or MAX_REPLY))
+        if self.on_silence and waited >= _TICK:
+            self.on_silence(waited)  # it may take long, so the exchange below still gets its turn
+        sent = channel.exchange(
+            min(self._seconds - waited, _TICK), data, read=len(channel.output) <= (self._limit or MAX_REPLY)
+        )
         del channel.errors[:-_MAX_ERRORS]
         if self._limit is not None and self._consumed + len(channel.output) > self._limit:
             raise ReplyTooLargeError(self._node, f"sent more than {self._limit:,} bytes")

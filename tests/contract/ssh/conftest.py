@@ -79,6 +79,9 @@ class Server:
         )
         return replace(target, **changes)
 
+    def pinned(self, name: str = "compute001", **changes: object) -> SshTarget:
+        return self.target(name, host_keys=(self.host_key,), **changes)
+
 
 StartServer = Callable[..., Server]
 
