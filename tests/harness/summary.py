@@ -1,4 +1,4 @@
-"""Pytest plugin that reports failures at once, and at the end the time per group and the reasons for skips."""
+"""Pytest plugin that reports failures at once, the time per group and the reasons for skipped tests."""
 
 from __future__ import annotations
 
