@@ -9,6 +9,7 @@ from tests.support.fakes import FakeClock, FakeCloud, FakeNetwork, FakeSetup
 from tests.support.fork_server import run_cli
 
 from elasticluster.cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.operation import Context
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
@@ -152,7 +153,7 @@ def third_party(run, home, stored, monkeypatch):
         cluster = stored()
         cluster.key_pair()
         refs = {part: ComponentRef(type=f"third_party:{part.title()}") for part in parts}
-        cluster._base = replace(cluster.record, **refs)
+        Handle.of(cluster).settings = replace(cluster.record, **refs)
         for node in cluster.get_all_nodes() if state else ():
             node.record = replace(node.record, instance_id=f"m-{node.name}", state=state)
         cluster.repository.save_or_update(cluster)

@@ -20,6 +20,7 @@ import elasticluster
 from elasticluster import ClusterKeptWarning, Run
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import _access
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.follow import Follower, Outcome
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.inspection.systems import Partition, SystemStatus
@@ -500,5 +501,5 @@ def test_cluster_whose_provider_has_a_tuple_argument_picks_up_changes_by_command
     cluster.describe(cloud=replace(record.cloud, args={"zones": ()}), setup=record.setup, login=record.login)
     cluster.repository.save_or_update(cluster)
     world.ok("resize a --add 1:compute")
-    cluster._refresh()
+    Handle.of(cluster).reload(keep_edits=True)
     assert len(cluster.nodes["compute"]) == 2

@@ -12,7 +12,8 @@ import pytest
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.world import KILLED, create_world
 
-from elasticluster.cluster import Autoscaler, Cluster
+from elasticluster.cluster import Autoscaler
+from elasticluster.cluster._handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import ConfigurationError, InstanceError, LimitError, ReadinessError, UsageError
 from elasticluster.model import InstanceState, Limits, Price
@@ -37,13 +38,13 @@ class Site:
         self.now, self.console = int(time.time()), ""
         self.events, self.unreachable = [], set()
         self.powered_off, self.last_script = 0, ""
-        make_context, create = Cluster._context, MemoryService.make
+        make_context, create = Handle.context, MemoryService.make
 
         def record_creation(service, request, places):
             self.events.append(("create", parse_deadlines(request.spec.image_userdata)))
             return create(service, request, places)
 
-        patch.setattr(Cluster, "_context", lambda *a: replace(make_context(*a), wall_time=lambda: self.now))
+        patch.setattr(Handle, "context", lambda *a: replace(make_context(*a), wall_time=lambda: self.now))
         patch.setattr(MemoryService, "make", record_creation)
         patch.setattr(MemoryProvider, "console_output", lambda *_: self.console)
         patch.setattr(ParamikoProber, "output", self._receive)

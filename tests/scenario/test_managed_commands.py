@@ -10,6 +10,7 @@ import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import control
 from elasticluster.cluster._managed.report import RoundReport, locate_report
 from elasticluster.cluster._managed.rounds import ManagedLoop
@@ -41,7 +42,7 @@ class Managed:
         cluster.repository.store.save(replace(cluster.record, **changes))
 
     def read_report(self):
-        return self.loop and RoundReport.parse(locate_report(self.loop.cluster).read_text())
+        return self.loop and RoundReport.parse(locate_report(Handle.of(self.loop.cluster)).read_text())
 
     def trigger_round(self):
         assert self.loop.step()
@@ -161,7 +162,7 @@ def test_idle_limit_is_shortened_only_after_the_run_finishes(managed, changes, j
     run = RunRecord(name="a", phase="job", script="/job.sh", results="/results", owns_cluster=True)
     cluster, commands = managed.load(), []
     managed.scheduler.submit(jobs)
-    planned = replace(Scale(cluster).plan(), ask=lambda _node, command: commands.append(command))
+    planned = replace(Scale(Handle.of(cluster)).plan(), ask=lambda _node, command: commands.append(command))
     limits = replace(cluster.record.limits, pause_when_idle=1800)
     report_finished_work(replace(cluster.record, runs=(replace(run, **changes),), limits=limits), planned)
     assert bool(commands) == finished

@@ -8,6 +8,7 @@ from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
 from elasticluster.cluster import Autoscaler
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import frontend, inputs, service
 from elasticluster.cluster._managed.inputs import find_problems
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -48,7 +49,7 @@ class Managed:
 
     def load(self):
         cluster = self.frontends.load(self.frontend)
-        return cluster.record, cluster._context()
+        return cluster.record, Handle.of(cluster).context()
 
 
 @pytest.fixture

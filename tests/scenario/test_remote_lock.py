@@ -11,6 +11,7 @@ from tests.simulation.frontends import Managed
 from tests.simulation.world import create_world
 
 from elasticluster._util.subprocesses import child
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._mirror import client, session
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ClusterLocked, StateError
@@ -57,7 +58,7 @@ def lock_as_autoscaler(managed, seconds=TIMEOUT):
 
 def test_client_lock_blocks_autoscaler_and_other_clients(world, managed):
     managed.share()
-    with world.creator().load_cluster("a")._locked():
+    with Handle.of(world.creator().load_cluster("a")).lock():
         with pytest.raises(ClusterLocked), lock_as_autoscaler(managed, 0):
             pass
         for command in (RESIZE, "stop a --yes"):
@@ -99,7 +100,7 @@ def test_suspended_client_loses_the_lock_and_cannot_write(world, managed):
     managed.frontends.use_processes(lease=2)
     world._patch.setattr(session, "PING_INTERVAL", TIMEOUT)
     cluster = world.creator().load_cluster("a")
-    with cluster._locked():
+    with Handle.of(cluster).lock():
         with lock_as_autoscaler(managed):
             managed.grow(1)
         with pytest.raises(StateError, match=r"connection was lost.*did not respond for 2 s") as caught:
@@ -135,7 +136,7 @@ def test_signal_to_a_client_releases_the_lock(world, managed, number, tmp_path, 
 def test_client_subprocesses_are_terminated_when_the_lock_is_lost(world, managed):
     managed.frontends.use_processes(lease=2)
     world._patch.setattr(session, "PING_INTERVAL", 3.5)
-    with world.creator().load_cluster("a")._locked():
+    with Handle.of(world.creator().load_cluster("a")).lock():
         for _ in ("running at the time", "started afterwards"):
             with child(["sleep", str(TIMEOUT)]) as ansible:
                 assert ansible.wait() == -signal.SIGTERM
@@ -146,7 +147,7 @@ def test_idle_client_keeps_the_lock(world, managed):
     managed.frontends.use_processes(lease=3)
     world._patch.setattr(session, "PING_INTERVAL", 0.1)
     with (
-        world.creator().load_cluster("a")._locked(),
+        Handle.of(world.creator().load_cluster("a")).lock(),
         pytest.raises(ClusterLocked),
         lock_as_autoscaler(managed, 5),
     ):
@@ -156,6 +157,6 @@ def test_idle_client_keeps_the_lock(world, managed):
 def test_new_frontend_events_appear_while_following_the_log(world, managed):
     world._patch.setattr(client, "_FOLLOW_INTERVAL", 0.05)
     cluster = world.creator().load_cluster("a")
-    with cluster._following():
+    with Handle.of(cluster).mirror.following():
         managed.grow(1)
         assert "Added compute001" in (event.message for event in cluster.history.events(follow=True))

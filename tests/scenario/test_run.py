@@ -19,6 +19,7 @@ from tests.simulation.world import KILLED, create_world
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cli.app import main
 from elasticluster.cluster import Autoscaler, Run
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run import follow, transfer
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
@@ -284,7 +285,7 @@ def test_reloading_the_template_keeps_the_idle_limit_of_an_unfinished_run():
     creator = open_creator(None, None, print)
     cluster = creator.create_cluster("slurm")
     cluster.update_limits(Limits(pause_when_idle=1800))
-    cluster._amend(runs=(LocalRun().record,))
+    Handle.of(cluster).amend(runs=(LocalRun().record,))
     assert creator.update(cluster) == ()
     assert cluster.record.limits.pause_when_idle == 1800
 
@@ -539,7 +540,7 @@ def test_autoscaler_started_by_the_run_command_can_reload_an_edited_configuratio
     def edit_and_reload(cluster, reload):
         simulation.config["cluster/added"] = simulation.config["cluster/b"]
         simulation.creator()  # writes the file
-        templates.extend(reload()._creator.configuration.template_names())
+        templates.extend(Handle.of(reload()).creator.configuration.template_names())
         return Autoscaler(cluster, reload)
 
     monkeypatch.setattr(follow, "Autoscaler", edit_and_reload)

@@ -17,6 +17,7 @@ import pytest
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import CloudProviderError, QuotaError, SetupProviderError
 from elasticluster.model import InstanceState, PreparedImage, Volume
@@ -104,10 +105,10 @@ class Lab:
 
 @pytest.fixture
 def unstarted(world, tmp_path, capsys, monkeypatch):
-    def make_context(cluster, draft=None):
-        load_setup = (draft or cluster)._load_setup
+    def make_context(handle, draft=None):
+        load_setup = (draft or handle).load_setup
         return replace(
-            world.tools, load_setup=load_setup, store=cluster.repository.store, tell=cluster.listener
+            world.tools, load_setup=load_setup, store=handle.repository.store, tell=handle.listener
         )
 
     def delegate(name):
@@ -115,7 +116,7 @@ def unstarted(world, tmp_path, capsys, monkeypatch):
 
     for name in ("setup", "busy", "leave", "find_refusals", "check_images", "image_key"):
         monkeypatch.setattr(AnsibleSetupProvider, name, delegate(name), raising=False)
-    monkeypatch.setattr(Cluster, "_context", make_context)
+    monkeypatch.setattr(Handle, "context", make_context)
     monkeypatch.setattr(Cluster, "cloud_provider", world.cloud)
     monkeypatch.setattr(Draft, "cloud_provider", world.cloud)
     monkeypatch.setattr(

@@ -17,6 +17,7 @@ from tests.simulation.world import create_world
 
 import elasticluster
 from elasticluster._util.remote import build_script_argv
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._usage import collect, jobs
 from elasticluster.exceptions import CloudProviderError, ClusterNotFound, ReadinessError
@@ -390,7 +391,7 @@ def test_batch_system_without_usage_script_is_reported(world):
     world.config["setup/test"] |= {"frontend_groups": "pbspro_master", "compute_groups": "pbspro_worker"}
     cluster = world.creator().create_cluster("a")
     cluster.start()
-    cluster._adopt(replace(cluster.record, home_server="frontend001"))
+    Handle.of(cluster).adopt(replace(cluster.record, home_server="frontend001"))
     cluster.repository.save_or_update(cluster)
     assert "pbspro" in read(world)["missing"][0]
 

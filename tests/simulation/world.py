@@ -19,7 +19,7 @@ from tests.simulation.nodes import Nodes
 from tests.support.providers.clouds_under_test import CLOUDS
 
 from elasticluster.cli.app import main
-from elasticluster.cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import message
 from elasticluster.engine.wait import SystemClock, wait_until
@@ -220,12 +220,12 @@ class World:
         return killable
 
     def _replace_wall_clock(self, patch):
-        self._offset, build_context = 0, Cluster._context
+        self._offset, build_context = 0, Handle.context
 
         def wall_time():
             return time.time() + self._offset
 
-        patch.setattr(Cluster, "_context", lambda *args: replace(build_context(*args), wall_time=wall_time))
+        patch.setattr(Handle, "context", lambda *args: replace(build_context(*args), wall_time=wall_time))
 
     def _shorten_waits(self, patch, speedup):
         skipped = 0

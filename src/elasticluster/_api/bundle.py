@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from elasticluster._util.files import write_private
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import RECORD, SETUP_LOG, Recorder
 from elasticluster.cluster._history.sanitize import encode_text, mask, mask_values
 from elasticluster.engine.evidence import MAX_NODES, collect_evidence
@@ -69,12 +70,12 @@ def _check_path(file: str | Path, history: History, *, overwrite: bool) -> Path:
 
 def _add_live_files(cluster: Cluster, files: dict[str, bytes]) -> None:
     """Add the current record and setup log, and the logs of the login node and of nodes that are down."""
-    recorder, record = Recorder(cluster), cluster.record
+    recorder, record = Recorder(Handle.of(cluster)), cluster.record
     files |= recorder.take_snapshot(record)
     login = login_node(record)
     nodes = [node for node in record.nodes if node.instance_id and (node is login or node.failure)]
     if nodes and not record.paused:
-        for name, logs in collect_evidence(record, cluster._context(), nodes[:MAX_NODES]).items():
+        for name, logs in collect_evidence(record, Handle.of(cluster).context(), nodes[:MAX_NODES]).items():
             files[f"nodes/{name}.txt"] = recorder.encode(logs)
 
 

@@ -17,9 +17,10 @@ from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
 from elasticluster.cluster import Cluster
 from elasticluster.cluster._access import StrPath
-from elasticluster.cluster._block import suggest_next_steps
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._progress import Progress, is_interactive, log_event
 from elasticluster.cluster._usage.report import Usage
+from elasticluster.cluster._with import suggest_next_steps
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
@@ -71,7 +72,7 @@ def start(
     with use_options(session.flags):
         workflow = Start.from_template(session.open(), template, name, counts=nodes)
     cluster = session.attach(workflow.cluster)
-    block = cluster._block
+    block = Handle.of(cluster).block
     block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused
     try:
         with use_options(session.flags):
@@ -195,7 +196,7 @@ class _Session:
     def attach(self, cluster: Cluster) -> Cluster:
         shows_progress = is_interactive() if self.progress is None else self.progress
         cluster.listener = Progress() if shows_progress else log_event
-        cluster._block.options = self.flags
+        Handle.of(cluster).block.options = self.flags
         return cluster
 
 
@@ -221,7 +222,9 @@ def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
 
 def _describe_leftovers(cluster: Cluster) -> str:
     state = "is paused" if cluster.record.paused else "is still running"
-    return f"Cluster '{cluster.name}' {state}.\n{suggest_next_steps(cluster.record, cluster._block)}"
+    return (
+        f"Cluster '{cluster.name}' {state}.\n{suggest_next_steps(cluster.record, Handle.of(cluster).block)}"
+    )
 
 
 @contextlib.contextmanager

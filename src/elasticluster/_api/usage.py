@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from elasticluster._util.pool import run_all
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._usage.report import Usage, read_usage, summarize_stopped, summarize_stored
 from elasticluster.exceptions import ElastiClusterError, StateError
 from elasticluster.state.checks import load_readable
@@ -47,4 +48,4 @@ def _read(creator: Creator, history: History) -> Usage:
         cluster = creator.load_cluster(history.name)
     except ElastiClusterError as error:
         return summarize_stored(history, creator.create_repository().store.load(history.name), error)
-    return read_usage(cluster)
+    return read_usage(Handle.of(cluster))

@@ -13,6 +13,14 @@ def alias(path: str, doc: str) -> Any:
     return property(attrgetter(path), doc=doc)
 
 
+def forward(path: str, doc: str) -> Any:
+    """Like :func:`alias`, but assignments are forwarded too."""
+    owner, _, name = path.rpartition(".")
+    return property(
+        attrgetter(path), lambda self, value: setattr(attrgetter(owner)(self), name, value), doc=doc
+    )
+
+
 class DictAccessMixin(ABC):
     """Mixin that exposes attributes as dictionary items: ``node['name']``, ``dict(node)``.
 

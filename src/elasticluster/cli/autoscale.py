@@ -75,24 +75,25 @@ class Autoscale(Command):
         return 0
 
     def _use_managed(self, cluster: Cluster) -> None:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._managed import control
 
-        self._managed = True
+        self._managed, handle = True, Handle.of(cluster)
         if self.params.once:
-            for line in control.request_round(cluster) or ["No nodes to add or remove"]:
+            for line in control.request_round(handle) or ["No nodes to add or remove"]:
                 self._log(line)
         elif self.params.install:
-            control.require_running(cluster)
+            control.require_running(handle)
             print(f"Nothing to install: cluster `{cluster.name}` has a managed autoscaler, which is running.")
         else:
             try:
-                control.require_running(cluster)
+                control.require_running(handle)
             except ReadinessError as error:  # the log may say why
-                if not control.find_service(cluster).has_log:
+                if not control.find_service(handle).has_log:
                     raise
                 say(f"WARNING: {error}")
             say("Following the managed autoscaler's log. Ctrl-C leaves the autoscaler running.")
-            control.find_service(cluster).follow_log(partial(print, flush=True))
+            control.find_service(handle).follow_log(partial(print, flush=True))
 
     def how_to_go_on(self) -> str:
         if self._managed:
@@ -217,12 +218,13 @@ def read_scaling(cluster: Cluster, status: Status | None = None) -> ScalingStatu
 
 def print_autoscaler(command: Command, cluster: Cluster) -> None:
     """Print whether an elastic cluster has a running autoscaler. Called after `start`."""
+    from elasticluster.cluster._handle import Handle
     from elasticluster.cluster._managed.control import read_service_status
 
     record = cluster.record
     if not (record.elastic and command.stored(cluster.name)):
         return
-    if service := read_service_status(cluster):
+    if service := read_service_status(Handle.of(cluster)):
         lines = _format_section(record, _describe_service(command, record, service))
     else:
         lines = format_scaling(command, record, read_scaling(cluster))

@@ -82,10 +82,11 @@ class AbstractCommand(ABC):
 
         If the record is on the cluster's frontend, the local mirror is updated first.
         """
+        from elasticluster.cluster._handle import Handle
         from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
 
         cluster = self.creator.load_cluster(name)
-        if self.needs_current_record and (stale := cluster._sync()):  # noqa: SLF001
+        if self.needs_current_record and (stale := Handle.of(cluster).sync()):
             say(f"WARNING: {stale[0].upper()}{stale[1:]}.")
         path = cluster.known_hosts_file
         if lacks_pinned_keys(cluster.record, path):
@@ -259,13 +260,12 @@ class Command(AbstractCommand):
             record = self.stored(params.get("cluster_name") or params["cluster"])
             if record and (record.elastic or record.stored_on):
                 from elasticluster.cli.progress import print_event
-                from elasticluster.cluster._locks import lock_between_rounds
+                from elasticluster.cluster._handle import Handle, Wait
 
-                store = self.creator.create_repository().store
-                patient, force = not self.ends_autoscaler, bool(params.get("force"))
-                return lock_between_rounds(
-                    store, record, partial(print_event, 0), patient=patient, force=force
-                )
+                handle = Handle.of(self.creator.load_cluster(record.name))
+                handle.listener = partial(print_event, 0)
+                force = bool(params.get("force"))
+                return handle.lock(Wait.for_shutdown(force=force) if self.ends_autoscaler else Wait.ROUND)
         return contextlib.nullcontext()
 
     @abstractmethod

@@ -35,12 +35,13 @@ class ListNodes(Command):
         parser.add_argument("--json", "--pretty-json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._status import read_nodes
 
         cluster = self.load(self.params.cluster)
         if self.params.update:
             cluster.update()
-        view = read_nodes(cluster)
+        view = read_nodes(Handle.of(cluster))
         if view.stale:
             say(f"WARNING: {view.stale[0].upper()}{view.stale[1:]}.")
         for text in view.warnings:

@@ -16,7 +16,7 @@ from elasticluster.exceptions import StateError, UsageError
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
-    from elasticluster.cluster import Cluster
+    from elasticluster.cluster._mirror.client import Mirror
     from elasticluster.state.history import History, LogEvent
 
 _CONFLICTS = {
@@ -88,8 +88,8 @@ class ShowLogs(Command):
             if params.remove:
                 self._remove(history)
             else:
-                cluster = self._catch_up(history)
-                with cluster._following() if cluster and params.follow else contextlib.nullcontext():  # noqa: SLF001
+                mirror = self._catch_up(history)
+                with mirror.following() if mirror and params.follow else contextlib.nullcontext():
                     self._show(history)
             others = [item for item in histories.all() if item.name == history.name and item != history]
             if others and "@" not in params.cluster:
@@ -98,7 +98,7 @@ class ShowLogs(Command):
     def how_to_go_on(self) -> str:
         return "The cluster was not changed."
 
-    def _catch_up(self, history: History) -> Cluster | None:
+    def _catch_up(self, history: History) -> Mirror | None:
         from elasticluster.repository._history import sync_history
 
         return sync_history(self.creator, history, lambda text: say(f"WARNING: {text[0].upper()}{text[1:]}."))

@@ -47,11 +47,12 @@ class _RemovalCommand(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def _create_workflow(self, cluster: Cluster, **nodes: Any) -> resize.Resize:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import resize
 
         params = self.params
         request = resize.ResizeRequest(force=params.force, discard_data=params.discard_data, **nodes)
-        return resize.Resize(cluster, request, build_options(params))
+        return resize.Resize(Handle.of(cluster), request, build_options(params))
 
     def _print_plan(self, workflow: resize.Resize, plan: resize.ResizePlan) -> None:
         record, add = plan.draft.record, workflow.request.add
@@ -73,7 +74,7 @@ class _RemovalCommand(Command):
                 return show_applying(
                     self, workflow, lambda: workflow.apply(plan), creates_nodes=lambda: bool(workflow.added)
                 )
-            with self.show_progress() as workflow.cluster.listener:
+            with self.show_progress() as workflow.handle.listener:
                 return workflow.apply(plan)
         finally:
             self._new_nodes = workflow.added
@@ -119,7 +120,7 @@ class RemoveNode(_RemovalCommand):
         workflow = self._create_workflow(self.load(self.params.cluster), names=self.params.node)
         plan = show_planning(self, workflow)
         if self.params.dry_run or not self.params.yes:
-            with self.show_progress() as workflow.cluster.listener:
+            with self.show_progress() as workflow.handle.listener:
                 plan = workflow.with_jobs(plan)
         if self.params.dry_run:
             self._print_plan(workflow, plan)

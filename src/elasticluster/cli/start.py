@@ -128,9 +128,10 @@ class SetupCluster(Command):
         add_yes_option(parser)
 
     def execute(self) -> int:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows.bring_up import Setup
 
-        workflow = Setup(self.load(self.params.cluster), build_options(self.params))
+        workflow = Setup(Handle.of(self.load(self.params.cluster)), build_options(self.params))
         plan = show_planning(self, workflow)
         confirm_host_changes(self, plan.hosts)
         report = show_applying(self, workflow, lambda: workflow.apply(plan), creates_nodes=lambda: False)
@@ -193,7 +194,7 @@ def show_planning(command: Command, workflow: Workflow[_PlanT]) -> _PlanT:
     """Report the template edits, then return the workflow's plan."""
     if edits := workflow.report_edits().format():
         say(edits)
-    with command.show_progress() as workflow.cluster.listener:
+    with command.show_progress() as workflow.handle.listener:
         return workflow.plan(dry_run=getattr(command.params, "dry_run", False))
 
 
@@ -211,7 +212,7 @@ def show_applying(
     """
     from elasticluster.engine.events import is_failure, message
 
-    cluster = workflow.cluster
+    cluster = workflow.handle
     failures: list[str] = []
     endpoints = {node.name: (node.address, node.ssh_port) for node in cluster.record.nodes if node.host_keys}
 
@@ -244,7 +245,7 @@ def show_applying(
 
 
 def _describe_leftovers(command: Command, workflow: Workflow[Any]) -> str:
-    cluster, rolls_back = workflow.cluster, workflow.stops_on_failure
+    cluster, rolls_back = workflow.handle, workflow.stops_on_failure
     hints = command.carry_on(cluster.name)
     if not hints:
         return "Nothing is left of the cluster." if rolls_back else "Nothing was created."

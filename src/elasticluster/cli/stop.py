@@ -53,10 +53,11 @@ class Stop(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)
-        workflow = stop.Stop(cluster, force=params.force, wait=params.wait)
+        workflow = stop.Stop(Handle.of(cluster), force=params.force, wait=params.wait)
         print_unfinished_runs(self, cluster.record)
         with self.show_progress() as cluster.listener:
             plan = workflow.plan(dry_run=params.dry_run, list_jobs=params.dry_run or not params.yes)
@@ -112,10 +113,11 @@ class Pause(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)
-        workflow = stop.Pause(cluster)
+        workflow = stop.Pause(Handle.of(cluster))
         with self.show_progress() as cluster.listener:
             plan = workflow.plan(dry_run=params.dry_run, list_jobs=not (params.dry_run or params.yes))
         for line in plan.erased:
@@ -167,10 +169,13 @@ class Resume(Command):
         add_start_options(parser)
 
     def execute(self) -> int:
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import bring_up
 
         cluster = self.load(self.params.cluster)
-        workflow = bring_up.Resume(cluster, build_options(self.params), lifetime=self.params.lifetime)
+        workflow = bring_up.Resume(
+            Handle.of(cluster), build_options(self.params), lifetime=self.params.lifetime
+        )
         plan = show_planning(self, workflow)
         report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:

@@ -17,10 +17,10 @@
 
 from elasticluster.cluster._access import JobResult
 from elasticluster.cluster._autoscaler import Autoscaler, ScalingStatus
-from elasticluster.cluster._block import ClusterKeptWarning
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
+from elasticluster.cluster._with import ClusterKeptWarning
 from elasticluster.naming import NodeNamingPolicy
 
 __all__ = [

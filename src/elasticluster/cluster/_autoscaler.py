@@ -12,6 +12,7 @@ from typing import Self
 from elasticluster._util.hints import suggest_start
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._dashboard import Activity, Publisher
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.cluster._managed.control import read_service_status
@@ -112,10 +113,14 @@ class Autoscaler:
             self._stack.close()
 
     @property
+    def _handle(self) -> Handle:
+        return Handle.of(self.cluster)
+
+    @property
     def running(self) -> bool:
         """Whether any process is running an autoscaler for the cluster."""
         if self.cluster.record.stored_on:
-            service = read_service_status(self.cluster)
+            service = read_service_status(self._handle)
             return bool(service and service.running)
         return has_autoscaler(self.cluster.repository.store, self.cluster.record)
 
@@ -141,12 +146,12 @@ class Autoscaler:
             ClusterLocked: the cluster already has an autoscaler.
         """
         stop = stop or threading.Event()
-        wall_time = Scale(self.cluster).now
+        wall_time = Scale(self._handle).now
         saved = wall_time()
         with self:
             while not stop.is_set() and self.step():
                 if wall_time() - saved >= _USAGE_INTERVAL:
-                    Scale(self.cluster).save_usage()
+                    Scale(self._handle).save_usage()
                     saved = wall_time()
                 asleep = wall_time()
                 self._wait(stop, interval)
@@ -203,7 +208,7 @@ class Autoscaler:
                 self._missed_rounds = True
                 self._dashboard.report(Activity.FAILING, error.message)
                 raise
-            self._dashboard.report_round(self.cluster, planned)
+            self._dashboard.report_round(self._handle, planned)
             planned.send_heartbeat()
             plan, record = planned.plan, self.cluster.record
             self._report(plan)
@@ -213,7 +218,7 @@ class Autoscaler:
                 self._pause(planned.powered_off)
             self._missed_rounds = bool(plan.suspended)
             self._last_error = ""
-            self._watch.start(self.cluster, planned)
+            self._watch.start(self._handle, planned)
             return plan
 
     def _plan_round(self, check: QueueCheck | None = None) -> Round:
@@ -222,7 +227,7 @@ class Autoscaler:
             if loaded.uuid == self.cluster.uuid:
                 loaded.listener = self.cluster.listener
                 self.cluster, self._needs_reload = loaded, False
-        scale = Scale(self.cluster)
+        scale = Scale(self._handle)
         now, deadline = scale.now(), self._shutdown_deadline
         planned = scale.plan(
             reset_timers=self._missed_rounds, pausing=deadline is not None and now < deadline, check=check
@@ -231,16 +236,14 @@ class Autoscaler:
         return planned
 
     def _pause(self, names: tuple[str, ...]) -> None:
-        cluster = self.cluster
-        Scale(cluster).pause(names)
-        self._last_pause = cluster.record, names
+        Scale(self._handle).pause(names)
+        self._last_pause = self.cluster.record, names
         self._tell(Notice(f"Paused the nodes that had powered off: {', '.join(names)}"))
 
     def _apply(self, planned: Round) -> None:
-        cluster = self.cluster
         self._needs_reload = bool(planned.plan.decisions)
         try:
-            errors = Scale(cluster).apply(planned)
+            errors = Scale(self._handle).apply(planned)
         finally:
             self._dashboard.report(Activity.WATCHING)
         for error in errors[:-1]:
@@ -250,7 +253,7 @@ class Autoscaler:
 
     def _tell(self, event: Event) -> None:
         """Emit an event and add it to the cluster's history."""
-        Recorder(self.cluster).record_condition(event)
+        Recorder(self._handle).record_condition(event)
         self.cluster.listener(event)
 
     def _report_error(self, key: str, event: Event) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.cluster._handle import Handle
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import UNFINISHED, JobSource
 from elasticluster.engine.inspection.systems import BATCH
@@ -81,7 +81,7 @@ class Losses:
 
 
 def find_losses(
-    cluster: ClusterOperations, jobs: Jobs, *, results: str = "", paths: Sequence[str] = (), wait: bool = True
+    handle: Handle, jobs: Jobs, *, results: str = "", paths: Sequence[str] = (), wait: bool = True
 ) -> Losses:
     """Add the data on a cluster's nodes to what the caller knows.
 
@@ -89,10 +89,10 @@ def find_losses(
         paths: where the unfetched `results` are.
         wait: whether to wait for uploads, because the cluster is about to be shut down.
     """
-    record = cluster.record
+    record = handle.record
     if not record.node_storage:
         return Losses(results=results, jobs=jobs)
-    operation, names = Operation(record, cluster._context()), [node.name for node in record.nodes]
+    operation, names = Operation(record, handle.context()), [node.name for node in record.nodes]
     try:
         listing = list_cluster_instances(record, operation.context.provider, strict=True)
     except ElastiClusterError:
@@ -101,28 +101,28 @@ def find_losses(
     started = operation.context.clock.now()
     nodes = check_nodes(operation, names, listing, wait=0 if stays_on else UPLOAD_SECONDS, paths=paths)
     store_findings(operation, names, nodes)
-    cluster.reload()
+    handle.reload()
     if not stays_on and not jobs.description and operation.context.clock.now() - started > _SETTLE_TIMEOUT:
-        jobs = find_running_jobs(cluster)  # some may have started meanwhile
+        jobs = find_running_jobs(handle)  # some may have started meanwhile
     return Losses(results=results, jobs=jobs, nodes=nodes)
 
 
-def find_running_jobs(cluster: ClusterOperations) -> Jobs:
+def find_running_jobs(handle: Handle) -> Jobs:
     """Ask every system for the jobs that it is running."""
-    return _settle(lambda: _query_running(cluster))
+    return _settle(lambda: _query_running(handle))
 
 
-def find_unfinished_jobs(cluster: ClusterOperations) -> Jobs:
+def find_unfinished_jobs(handle: Handle) -> Jobs:
     """Ask every system for its running and queued jobs. Those of the login user are the caller's."""
-    if is_paused(cluster.record):
+    if is_paused(handle.record):
         return Jobs("its jobs cannot be queried while it is paused", is_known=False)
-    jobs = _settle(lambda: _query_queues(cluster) or _query_running(cluster))
-    return _check_owners(cluster, jobs) if jobs.description and jobs.is_known else jobs
+    jobs = _settle(lambda: _query_queues(handle) or _query_running(handle))
+    return _check_owners(handle, jobs) if jobs.description and jobs.is_known else jobs
 
 
-def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> list[str]:
+def keep(handle: Handle, losses: Losses, *, pause: bool = True) -> list[str]:
     """Pause a cluster if that loses nothing, and return the sentences that follow its list of losses."""
-    record, provider = cluster.record, cluster.cloud_provider
+    record, provider = handle.record, handle.cloud_provider
     amount = describe_cost(record, record.nodes)
     cost, paused = (
         f"Cost of running it: {amount}.",
@@ -131,30 +131,30 @@ def keep(cluster: ClusterOperations, losses: Losses, *, pause: bool = True) -> l
     if is_paused(record):
         return [paused]
     pause = pause and (losses.jobs.may_end or not losses.jobs.description)  # the losses explain that
-    obstacle = _explain_running(cluster, losses) if pause else ""
+    obstacle = _explain_running(handle, losses) if pause else ""
     if pause and not obstacle:
         try:
-            cluster.pause_nodes([node.name for node in cluster.get_all_nodes()])
+            handle.cluster.pause_nodes([node.name for node in handle.cluster.get_all_nodes()])
         except ElastiClusterError as error:
-            cluster.reload()
+            handle.reload()
             obstacle = f"Could not pause it: {error.message.rstrip('.')}."
         else:
             ended = ["Pausing it ended any running jobs."] if losses.jobs.description else []
             return [*ended, *describe_scratch_loss(record, provider), paused]
-    return [*filter(None, [obstacle]), *guard_against_limits(cluster, losses), cost]
+    return [*filter(None, [obstacle]), *guard_against_limits(handle, losses), cost]
 
 
-def guard_against_limits(cluster: ClusterOperations, losses: Losses) -> list[str]:
+def guard_against_limits(handle: Handle, losses: Losses) -> list[str]:
     """Suspend the default idle limit if powering off would lose data, and return sentences about that."""
-    record, lines = cluster.record, []
-    if not _find_endangered(cluster, losses):
+    record, lines = handle.record, []
+    if not _find_endangered(handle, losses):
         if record.limits.default_idle and list_scratch_mounts(record) and len(record.runs) <= 1:
-            resume_idle_detection(Operation(record, cluster._context()))  # the run's watcher may have held it
+            resume_idle_detection(Operation(record, handle.context()))  # the run's watcher may have held it
         return []
     if record.limits.default_idle:
         record = replace(record, limits=replace(record.limits, pause_when_idle=None, default_idle=False))
-        lines.append(_apply_suspension(Operation(record, cluster._context())))
-        cluster.reload()
+        lines.append(_apply_suspension(Operation(record, handle.context())))
+        handle.reload()
     if has_limits(record):
         lines.append("The limits that you set still apply, and that data is lost when they power it off.")
     return lines
@@ -164,9 +164,9 @@ def is_paused(cluster: ClusterRecord) -> bool:
     return cluster.paused and not any(node.usable for node in cluster.nodes)
 
 
-def can_pause(cluster: ClusterOperations) -> bool:
+def can_pause(handle: Handle) -> bool:
     """Return whether a cluster's ``/home`` and services survive a pause."""
-    context, record = cluster._context(), cluster.record
+    context, record = handle.context(), handle.record
     limited = replace(record, limits=replace(record.limits, pause_when_idle=MIN_SECONDS))
     return not record.uses_existing_hosts and not describe_unsafe_power_off(
         limited, context.provider, context.setup
@@ -185,20 +185,20 @@ def _apply_suspension(operation: Operation) -> str:
     return "Its default idle limit is suspended."
 
 
-def _explain_running(cluster: ClusterOperations, losses: Losses) -> str:
-    record, jobs = cluster.record, losses.jobs
-    if not can_pause(cluster):
+def _explain_running(handle: Handle, losses: Losses) -> str:
+    record, jobs = handle.record, losses.jobs
+    if not can_pause(handle):
         return f"{'Existing hosts' if record.uses_existing_hosts else 'It'} cannot be paused safely."
-    if names := _find_endangered(cluster, losses):
+    if names := _find_endangered(handle, losses):
         return f"It was not paused, because that would erase the data on {format_names(names)}."
-    if jobs.description and any(describe_scratch_loss(record, cluster.cloud_provider)):
+    if jobs.description and any(describe_scratch_loss(record, handle.cloud_provider)):
         return "It was not paused, because that would erase the jobs' scratch space."
     return ""
 
 
-def _find_endangered(cluster: ClusterOperations, losses: Losses) -> list[str]:
-    nodes = (node for node in cluster.record.nodes if node.name in losses.nodes)
-    provider = cluster.cloud_provider
+def _find_endangered(handle: Handle, losses: Losses) -> list[str]:
+    nodes = (node for node in handle.record.nodes if node.name in losses.nodes)
+    provider = handle.cloud_provider
     return [node.name for node in nodes if is_lost_at_power_off(provider, node.spec, losses.nodes[node.name])]
 
 
@@ -217,8 +217,8 @@ def _settle(query: Callable[[], Jobs]) -> Jobs:
     return jobs
 
 
-def _query_queues(cluster: ClusterOperations) -> Jobs | None:
-    systems = cluster.status().systems
+def _query_queues(handle: Handle) -> Jobs | None:
+    systems = handle.cluster.status().systems
     for system in systems:
         if system.error:
             return Jobs.unknown(system.error, f"the jobs of {system.name}")
@@ -230,12 +230,12 @@ def _query_queues(cluster: ClusterOperations) -> Jobs | None:
     return None
 
 
-def _query_running(cluster: ClusterOperations) -> Jobs:
-    return Jobs(", ".join(f"{node} is running {work}" for node, work in cluster.at_work().items()))
+def _query_running(handle: Handle) -> Jobs:
+    return Jobs(", ".join(f"{node} is running {work}" for node, work in handle.cluster.at_work().items()))
 
 
-def _check_owners(cluster: ClusterOperations, jobs: Jobs) -> Jobs:
-    record, context = cluster.record, cluster._context()
+def _check_owners(handle: Handle, jobs: Jobs) -> Jobs:
+    record, context = handle.record, handle.context()
 
     def ask(name: str, command: str) -> str:
         node = record.node(name)

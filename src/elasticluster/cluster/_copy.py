@@ -6,14 +6,14 @@ import os
 from collections.abc import Sequence
 from typing import TypeAlias
 
-from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.cluster._handle import Handle, Owner
 from elasticluster.exceptions import ReadinessError, UsageError
 
 _Path: TypeAlias = str | os.PathLike[str]
 
 
 def copy_files(
-    cluster: ClusterOperations,
+    cluster: Owner,
     sources: _Path | Sequence[_Path],
     destination: _Path,
     *,
@@ -49,7 +49,8 @@ def copy_files(
     host = cluster.get_ssh_to_node(node)
     if not host.preferred_ip:
         raise ReadinessError(f"Node {host.name} has no address.")
-    copier = Copier(host.ssh_target(), cluster.known_hosts_file, cluster.listener, upload=upload)
+    handle = Handle.of(cluster)
+    copier = Copier(host.ssh_target(), handle.known_hosts_file, handle.listener, upload=upload)
     return copier.copy(paths, target, [exclude] if isinstance(exclude, str) else exclude)
 
 

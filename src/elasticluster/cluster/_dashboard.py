@@ -15,8 +15,8 @@ from enum import StrEnum
 
 from elasticluster._util.money import format_amount
 from elasticluster._util.remote import encode_command, isolate
-from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._costs import forecast_cost
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._history.sanitize import find_secrets, mask
 from elasticluster.engine.events import Warned
@@ -50,7 +50,7 @@ class Activity(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _State:
-    cluster: Cluster
+    handle: Handle
     context: Context
     planned: Round
     activity: Activity
@@ -69,17 +69,17 @@ class Publisher:
         self._updated = threading.Event()
         self._thread: threading.Thread | None = None
 
-    def report_round(self, cluster: Cluster, planned: Round) -> None:
+    def report_round(self, handle: Handle, planned: Round) -> None:
         plan, failure = planned.plan, self._failure
         if failure and failure != self._reported and not plan.suspended:
             warning = Warned(f"Cannot update the dashboard: {failure}")
-            Recorder(cluster).record_condition(warning)
-            cluster.listener(warning)
+            Recorder(handle).record_condition(warning)
+            handle.listener(warning)
         self._reported = failure
         activity = Activity.CHANGING if plan.decisions else Activity.WATCHING
         self._state = _State(
-            cluster=cluster,
-            context=cluster._context(),
+            handle=handle,
+            context=handle.context(),
             planned=planned,
             activity=Activity.SUSPENDED if plan.suspended else activity,
             detail=plan.suspended,
@@ -128,7 +128,7 @@ class Publisher:
 
 def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
     """Return the node that serves the dashboard, if there is one, and its report."""
-    cluster, context = state.cluster, state.context
+    cluster, context = state.handle, state.context
     node = next((page.node for page in context.setup.pages(cluster.record) if page.name == PAGE), "")
     if not node:
         return "", {}

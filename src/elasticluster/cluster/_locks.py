@@ -1,13 +1,16 @@
-"""Locks that allow only one autoscaler per cluster and make commands wait for its rounds."""
+"""The locks that allow one writer and one autoscaler per cluster."""
 
 from __future__ import annotations
 
 import contextlib
 import threading
+from collections import defaultdict
 from collections.abc import Iterator
+from enum import Enum, auto
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._mirror.link import BRIEF_WAIT, hold_link
+from elasticluster.cluster._repository import Repository
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked, StateError
@@ -15,11 +18,30 @@ from elasticluster.model import ClusterRecord
 from elasticluster.state.clients import lock_client, name_autoscaler_lock
 from elasticluster.state.lock import acquire_with_retry
 
-_ROUND_TIMEOUT = 3600  # seconds
+_TIMEOUT = 3600  # seconds
 
 _guard = threading.Lock()
 _autoscaled: set[str] = set()
 """UUIDs of the clusters that this process autoscales. The store's locks only exclude other processes."""
+_thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
+"""By storage location and cluster name."""
+
+
+class Wait(Enum):
+    """Which holder of a cluster's lock to wait for. Any other causes ClusterLocked."""
+
+    ANYONE = auto()
+    """For a client that must not give up, such as a run that has results to fetch."""
+    ROUND = auto()
+    """An autoscaler, until its round ends."""
+    LOCAL_ROUND = auto()
+    """Only a local autoscaler. The caller is about to end the one on the frontend, and does without it."""
+    FORCE = auto()
+    """Like LOCAL_ROUND, but also do without the frontend if another computer has locked it."""
+
+    @classmethod
+    def for_shutdown(cls, *, force: bool = False) -> Wait:
+        return cls.FORCE if force else cls.LOCAL_ROUND
 
 
 @contextlib.contextmanager
@@ -49,21 +71,41 @@ def has_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> bool:
 
 
 @contextlib.contextmanager
-def lock_between_rounds(
-    store: ClusterStore, cluster: ClusterRecord, tell: Listener, *, patient: bool = True, force: bool = False
-) -> Iterator[None]:
-    """Lock a cluster. If another process is autoscaling it, wait for the lock instead of failing.
+def lock_threads(repository: Repository, name: str, *, blocking: bool = True) -> Iterator[bool]:
+    """Exclude this process's other threads from a cluster, and yield whether that has succeeded."""
+    lock = _thread_locks[repository.place, name]
+    acquired = lock.acquire(blocking)
+    try:
+        yield acquired
+    finally:
+        if acquired:
+            lock.release()
 
-    `patient` and `force` apply to a record on the frontend; see :func:`.hold_link`.
-    """
+
+@contextlib.contextmanager
+def acquire(repository: Repository, cluster: ClusterRecord, tell: Listener, wait: Wait) -> Iterator[None]:
+    """Take the three locks behind :meth:`.Handle.lock`: against threads, processes and other computers."""
+    store = repository.store
+    # Readers lock a mirror to update it, and the children of a killed command hold its locks for a moment.
+    brief = BRIEF_WAIT if cluster.stored_on or wait is Wait.ANYONE else 0
+    patient = wait in (Wait.ANYONE, Wait.ROUND)
+
+    @contextlib.contextmanager
+    def attempt() -> Iterator[None]:
+        with (
+            lock_threads(repository, cluster.name),
+            acquire_with_retry(lambda: store.lock(cluster.name), brief),
+            hold_link(store, cluster, tell, patient=patient, force=wait is Wait.FORCE),
+        ):
+            yield
+
     with contextlib.ExitStack() as stack:
         try:
-            wait = BRIEF_WAIT if cluster.stored_on else 0  # readers lock a mirror to update it
-            stack.enter_context(acquire_with_retry(lambda: store.lock(cluster.name), wait))
+            stack.enter_context(attempt())
         except ClusterLocked as error:
-            if not cluster.elastic or cluster.uuid in _autoscaled or not has_autoscaler(store, cluster):
+            is_scaled = cluster.elastic and cluster.uuid not in _autoscaled
+            if not (wait is Wait.ANYONE or (is_scaled and has_autoscaler(store, cluster))):
                 raise
             tell(Notice(f"Waiting for {error.holder} to finish changing the cluster …"))
-            stack.enter_context(acquire_with_retry(lambda: store.lock(cluster.name), _ROUND_TIMEOUT, 0.25))
-        stack.enter_context(hold_link(store, cluster, tell, patient=patient, force=force))
+            stack.enter_context(acquire_with_retry(attempt, _TIMEOUT, 0.25))
         yield

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
+from pkgutil import resolve_name
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from elasticluster._compat.mapping import DictAccessMixin, alias
 from elasticluster._compat.signatures import accept_image_keyword
@@ -86,7 +87,6 @@ class Node(DictAccessMixin):
         record: an immutable snapshot of the node's state.
     """
 
-    _create_cluster: ClassVar[Callable[..., NodeOwner]]  # set where Cluster is defined
     connection_timeout: float = _CONNECT_TIMEOUT
     """Default timeout for :meth:`connect`, in seconds. Can be set on an instance or on the class."""
 
@@ -108,7 +108,9 @@ class Node(DictAccessMixin):
         ssh_proxy_command: str = "",
         **extra: Any,
     ) -> None:
-        self._cluster: NodeOwner = Node._create_cluster(
+        self._cluster: NodeOwner = resolve_name(
+            "elasticluster.cluster:Cluster"
+        )(  # its module imports this one
             cluster_name,
             user_key_name,
             user_key_public,
@@ -123,7 +125,7 @@ class Node(DictAccessMixin):
     @classmethod
     def of(cls, cluster: NodeOwner, record: NodeRecord) -> Node:
         """Wrap `record` in a Node without adding it to ``cluster.nodes``."""
-        node = cls.__new__(cls)
+        node: Node = cls.__new__(cls)
         node._cluster = cluster
         node.record = record
         return node

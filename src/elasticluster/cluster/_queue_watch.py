@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, TypedDict
 
 from elasticluster._util.remote import build_script_argv, encode_command, extract_output
 from elasticluster._util.replies import ReplyError, decode_reply
-from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.scaling.demand import QueueFiles
 from elasticluster.engine.scaling.observe import QueueCheck, Round
@@ -57,9 +57,9 @@ class QueueWatch:
     def active(self) -> bool:
         return self._current is not None
 
-    def start(self, cluster: Cluster, planned: Round) -> None:
+    def start(self, handle: Handle, planned: Round) -> None:
         """Watch for changes since a round read the queue, unless the cluster is at its maximum size."""
-        record, scale = cluster.record, Scale(cluster)
+        record, scale = handle.record, Scale(handle)
         can_grow = any(len(record.of_kind(kind)) < limits.maximum for kind, limits in record.elastic.items())
         if planned.queues and can_grow:
             delay = max(_MIN_DELAY, self._budget_spent_until - _CREDIT - scale.now())
@@ -86,7 +86,7 @@ class QueueWatch:
         else:
             cost = max(_MIN_COST, (check.time - started) / _MAX_DUTY_CYCLE)
             self._budget_spent_until = max(self._budget_spent_until, started) + cost
-            self.start(scale.cluster, replace(previous, queues=check.queues))
+            self.start(scale.handle, replace(previous, queues=check.queues))
 
 
 class FileWatch:

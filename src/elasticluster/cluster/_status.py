@@ -6,11 +6,11 @@ import contextlib
 from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._mirror.exchange import list_differences
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.cluster._mirror.session import quote
-from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.status import Status, read_status
 from elasticluster.engine.inspection.summary import ClusterState
@@ -37,35 +37,33 @@ class View:
     warnings: tuple[str, ...] = ()
 
 
-def check_cluster(cluster: StoredCluster) -> Status:
+def check_cluster(handle: Handle) -> Status:
     """Return the live status, checking again if the autoscaler on the frontend may have caused a fault.
 
     It can remove a worker after the record was read, and restart the controller when one joins or leaves.
     """
-    view = _read_view(cluster)
-    status = _check_view(cluster, view)
+    view = _read_view(handle)
+    status = _check_view(handle, view)
     for _ in range(_RETRIES):
         if not _is_suspect(status):
             return status
         if restarting := status.state is ClusterState.RESIZING and not status.faulty_nodes:
-            cluster._context().clock.sleep(_RESTART_TIME)
-        checked, view = view, _read_view(cluster)
+            handle.context().clock.sleep(_RESTART_TIME)
+        checked, view = view, _read_view(handle)
         if view.record.nodes == checked.record.nodes and not restarting:
             break
-        status = _check_view(cluster, view)
+        status = _check_view(handle, view)
     if _is_suspect(status) and not status.operation:
-        return replace(status, changed_by=_find_other_client(cluster))
+        return replace(status, changed_by=_find_other_client(handle))
     return status
 
 
-def read_nodes(cluster: StoredCluster) -> View:
+def read_nodes(handle: Handle) -> View:
     """Return the current record. If the frontend cannot supply it, ask the cloud for the workers."""
-    view = _read_view(cluster)
+    view = _read_view(handle)
     if view.stale:
         with contextlib.suppress(ElastiClusterError):  # the nodes can be listed without credentials
-            return replace(
-                view, record=read_inventory(view.record, cluster._context(), outdated=True).cluster
-            )
+            return replace(view, record=read_inventory(view.record, handle.context(), outdated=True).cluster)
     return view
 
 
@@ -75,21 +73,21 @@ def _is_suspect(status: Status) -> bool:
     return bool(status.cluster.stored_on) and not expected
 
 
-def _check_view(cluster: StoredCluster, view: View) -> Status:
+def _check_view(handle: Handle, view: View) -> Status:
     if view.stale:
-        status = read_status(view.record, cluster._context(), stale=view.stale)
+        status = read_status(view.record, handle.context(), stale=view.stale)
         reachable = any(item.reachable for item in status.nodes if item.node.name == view.record.stored_on)
-        return replace(status, service=read_service_status(cluster, reachable=reachable))
-    status = read_status(view.record, cluster._context(), service=read_service_status(cluster))
+        return replace(status, service=read_service_status(handle, reachable=reachable))
+    status = read_status(view.record, handle.context(), service=read_service_status(handle))
     return replace(status, warnings=view.warnings)
 
 
-def _read_view(cluster: StoredCluster) -> View:
-    stale = cluster._sync()
-    record, remote = cluster.record, cluster._remote
+def _read_view(handle: Handle) -> View:
+    stale = handle.sync()
+    record, remote = handle.record, handle.mirror.remote
     if stale:
         return View(as_incomplete(record), stale)
-    if not (record.stored_on and remote and (changed := list_differences(cluster._stored or record, remote))):
+    if not (record.stored_on and remote and (changed := list_differences(handle.stored or record, remote))):
         return View(record)
     warning = (
         f"The {' and '.join(changed)} of cluster '{record.name}' were changed from another computer.\n"
@@ -111,11 +109,11 @@ def _with_limits(record: ClusterRecord, remote: ClusterRecord) -> ClusterRecord:
     return replace(record, limits=limits, elastic=elastic) if plausible else record
 
 
-def _find_other_client(cluster: StoredCluster) -> str:
+def _find_other_client(handle: Handle) -> str:
     """Describe the command that has locked the frontend's record. Release 2.0.0 rejects this request."""
     with (
         contextlib.suppress(ElastiClusterError),
-        contextlib.closing(open_session(cluster.repository.store, cluster.record)) as session,
+        contextlib.closing(open_session(handle.repository.store, handle.record)) as session,
     ):
         return quote(session.request("holder").get("holder", ""))
     return ""

@@ -199,6 +199,7 @@ class Creator:
             UsageError: `counts` contains a kind that the template does not define.
         """
         from elasticluster.cluster import Cluster
+        from elasticluster.cluster._handle import Handle
         from elasticluster.config import clouds
 
         resolved = self.load_template(template).with_counts(counts or {})
@@ -208,7 +209,7 @@ class Creator:
             cluster.start_timeout = Cluster.startup_timeout
         stored = clouds.strip_cloud_secrets(resolved.cloud)
         cluster.describe(cloud=stored, setup=record.setup, login=record.login, access=resolved.cloud)
-        cluster._creator = self  # noqa: SLF001
+        Handle.of(cluster).creator = self
         if cloud is not None:
             cluster.cloud_provider = cloud
         if setup is not None:
@@ -248,6 +249,7 @@ class Creator:
             ClusterNotFound: there is no such cluster. The hint lists the existing ones.
             StateError: the stored record is unreadable.
         """
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows.edits import draft_from_template
         from elasticluster.config import clouds
 
@@ -258,13 +260,13 @@ class Creator:
             names = repository.names()
             hint = f"Clusters: {', '.join(names)}." if names else "No clusters have been started yet."
             raise ClusterNotFound(f"Cluster '{cluster_name}' not found.", hint=hint) from error
-        cluster._creator = self  # noqa: SLF001
+        Handle.of(cluster).creator = self
         record = cluster.record
         if not record.cloud.type:  # stored by version 1.x
             _add_known_host_names(cluster)
             try:
                 if cluster.template in self.configuration.template_names():
-                    draft_from_template(cluster, self.load_template(cluster.template)).commit()
+                    draft_from_template(Handle.of(cluster), self.load_template(cluster.template)).commit()
             except ConfigurationError as error:
                 log.warning("Cluster '%s' has no cloud provider: %s", cluster.name, error)
         elif record.cloud.section:
@@ -285,11 +287,13 @@ class Creator:
         Raises:
             ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
         """
+        from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows.edits import Scope, plan_edits
 
-        edits = plan_edits(cluster, self, Scope.CLUSTER)
+        handle = Handle.of(cluster)
+        edits = plan_edits(handle, self, Scope.CLUSTER)
         edits.draft.commit()
-        cluster._creator, cluster._specs = self, edits.specs  # noqa: SLF001
+        handle.creator, handle.specs = self, edits.specs
         return edits.differences
 
     def problems(self, template: str | None = None) -> list[Problem]:

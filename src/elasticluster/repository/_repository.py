@@ -27,6 +27,7 @@ from elasticluster.state.store import Conversion, DiskStore
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
+    from elasticluster.cluster._handle import Handle
     from elasticluster.engine.ports import ClusterStore
     from elasticluster.state.history import Histories
 
@@ -160,8 +161,9 @@ class _StoreRepository(AbstractClusterRepository):
 
     def save_or_update(self, cluster: Cluster) -> None:
         if cluster.record.stored_on and cluster.repository.place == self.place:
-            with cluster._locked():  # noqa: SLF001
-                cluster._store.save(cluster.record)  # noqa: SLF001
+            handle = _get_handle(cluster)
+            with handle.lock():
+                handle.store.save(cluster.record)
         else:
             self.store.save(cluster.record)
         cluster.saved()
@@ -199,7 +201,8 @@ class MemRepository(_StoreRepository):
 
         If the cluster is new and was created without a repository, this becomes its repository.
         """
-        if cluster.repository is cluster._default_repository and not cluster.repository.store.names():  # noqa: SLF001
+        repository = cluster.repository
+        if repository is _get_handle(cluster).default_repository and not repository.store.names():
             cluster.repository = self
         super().save_or_update(cluster)
 
@@ -367,6 +370,12 @@ def _build_cluster(record: ClusterRecord, repository: AbstractClusterRepository)
     from elasticluster.cluster import Cluster  # loads the engine, which `list` does not need
 
     return Cluster.from_record(record, repository)
+
+
+def _get_handle(cluster: Cluster) -> Handle:
+    from elasticluster.cluster._handle import Handle
+
+    return Handle.of(cluster)
 
 
 def _read_machine_id() -> str:

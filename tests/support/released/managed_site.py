@@ -21,6 +21,7 @@ from tests.simulation.memory_cloud import MemoryProvider
 from tests.support.paths import ROOT
 from tests.support.released.simulated_site import Site
 
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import bundle, rounds, service
 from elasticluster.cluster._managed.settings import ServiceSettings
 from elasticluster.cluster._usage.collect import save_usage
@@ -111,7 +112,7 @@ class ManagedSite(Site):
         settings = ServiceSettings(**json.loads(self.frontend.read(f"{HOME}/service.json")))
         cluster = service.load_cluster(self._storage, settings)
         rounds.ManagedLoop(cluster).step()
-        save_usage(cluster)
+        save_usage(Handle.of(cluster))
         self._date_heartbeat()
         return [node.name for node in self.read_remote_record().of_kind("compute")]
 

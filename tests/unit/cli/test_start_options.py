@@ -11,6 +11,7 @@ from elasticluster.cli.app import build_parser
 from elasticluster.cli.command import AbstractCommand
 from elasticluster.cli.start import EXIT_NOT_VERIFIED, build_options, print_verdict
 from elasticluster.cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.configure import StartOptions
 from elasticluster.model import ClusterRecord, ComponentRef, Report, Verdict
@@ -29,7 +30,7 @@ def parse_command(words: list[str]) -> AbstractCommand:
 def parse_options(words: list[str], start_failure: str = "keep") -> StartOptions:
     """Return the start options that a command line produces."""
     cluster = Cluster("c", start_failure=start_failure)
-    workflow = Start(cluster, build_options(parse_command(words).params))
+    workflow = Start(Handle.of(cluster), build_options(parse_command(words).params))
     return replace(workflow.options, stop_on_failure=workflow.stops_on_failure)
 
 

@@ -6,6 +6,7 @@ import pytest
 from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster, Node, NodeNamingPolicy
+from elasticluster.cluster._handle import Handle
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,
@@ -384,7 +385,7 @@ def test_cluster_with_missing_setup_provider_can_be_stopped(cluster, caplog, sna
     record = replace(cluster.record, setup=ComponentRef(type="uninstalled.module:Setup"))
     cluster.repository.store.save(record)
     again = cluster.repository.get("slurm")
-    again._cloud_provider = cluster.cloud_provider
+    Handle.of(again).providers.cloud = cluster.cloud_provider
     again.stop()
     assert cluster.cloud_provider.running == {}
     assert caplog.text == snapshot("slurm", "uninstalled.module:Setup")

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from tests.support.snapshots import Snapshot
 
+from elasticluster.cluster._handle import Handle
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.default import deploy_default
 from elasticluster.exceptions import (
@@ -164,7 +165,7 @@ def test_adding_nodes_of_an_unknown_kind_is_rejected(growing, snapshot: Snapshot
     with pytest.raises(UsageError) as caught:
         creator.specs_to_grow(cluster, ["gpu"])
     assert caught.value.message == snapshot("slurm", "gpu")
-    cluster._base = replace(cluster.record, template="lost")
+    Handle.of(cluster).settings = replace(cluster.record, template="lost")
     with snapshot.raises(UsageError, "lost"):
         creator.specs_to_grow(cluster, ["gpu"])
 

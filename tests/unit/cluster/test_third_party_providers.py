@@ -6,6 +6,7 @@ import pytest
 from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.engine.events import ignore
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError, InstanceNotFoundError
@@ -118,5 +119,5 @@ def test_setup_provider_exception_is_reported_with_secrets_masked(snapshot: Snap
     job = SetupJob(
         cluster=cluster.record, key=KeyPair(name="", public_path="", private_path=""), known_hosts_path=""
     )
-    result = cluster._context().setup.setup(job, ignore)
+    result = Handle.of(cluster).context().setup.setup(job, ignore)
     assert result == SetupResult(error=snapshot("Raising", "RuntimeError: boom with ********"))

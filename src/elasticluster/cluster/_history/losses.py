@@ -17,7 +17,7 @@ from elasticluster.model import OUT_OF_USE, ClusterRecord, Instance, InstanceSta
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._stored import StoredCluster
+    from elasticluster.cluster._handle import Handle
     from elasticluster.engine.inspection.status import Status
 
 
@@ -42,16 +42,16 @@ def log_lost_nodes(
     record_lost_instances(cluster, context, listing, {node.name for node in nodes})
 
 
-def log_status_losses(cluster: StoredCluster, status: Status) -> None:
+def log_status_losses(handle: Handle, status: Status) -> None:
     """Log the dead nodes that a status has found, after confirming that nothing has just removed them."""
     suspects = (item for item in status.nodes if item.instance_state not in BILLED and item.node.host_keys)
     if status.silent or status.operation or all(item.node.state in OUT_OF_USE for item in suspects):
         return
     with contextlib.suppress(ElastiClusterError):
-        context = cluster._context()
+        context = handle.context()
         listing = list_cluster_instances(status.cluster, context.provider, strict=True)
         if not status.stale:
-            cluster._pull()
-        if record := cluster._load():  # a removal is recorded first, so the listing must be the older one
+            handle.mirror.refresh()
+        if record := handle.read():  # a removal is recorded first, so the listing must be the older one
             record = reconcile(record, context, listing)
-            log_lost_nodes(cluster.history, record, context, listing, stopping=False)
+            log_lost_nodes(handle.history, record, context, listing, stopping=False)

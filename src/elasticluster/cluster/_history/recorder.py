@@ -17,7 +17,7 @@ from typing import Any, Protocol
 from elasticluster._util.parsing import format_duration
 from elasticluster.cluster._history.recent import find_logged_losses
 from elasticluster.cluster._history.sanitize import describe_record, encode_text, find_secrets, mask
-from elasticluster.cluster._view import Repository
+from elasticluster.cluster._repository import Repository
 from elasticluster.engine.events import (
     Event,
     Listener,
@@ -50,19 +50,19 @@ _unlogged: Counter[Path] = Counter()
 """The number of events that this process has failed to log since its last success, by history."""
 
 
-class _Cluster(Protocol):
-    """The part of a cluster object that is needed to log its operations."""
+class _Handle(Protocol):
+    """The part of :class:`.Handle`, which creates recorders, that is needed to log operations."""
 
     repository: Repository
     listener: Listener
-    _base: ClusterRecord
-    _stored: ClusterRecord | None
+    settings: ClusterRecord
+    stored: ClusterRecord | None
 
     @property
     def history(self) -> History: ...
     @property
     def cloud_access(self) -> ComponentRef: ...
-    def _load(self) -> ClusterRecord | None: ...
+    def read(self) -> ClusterRecord | None: ...
 
 
 @contextlib.contextmanager
@@ -83,10 +83,10 @@ class Recorder(EventLog):
         report: the operation's result, if it has one.
     """
 
-    def __init__(self, cluster: _Cluster, kind: str = "command") -> None:
-        self.enabled = not cluster._base.bake
+    def __init__(self, handle: _Handle, kind: str = "command") -> None:
+        self.enabled = not handle.settings.bake
         self.report: Report | None = None
-        self._cluster = cluster
+        self._handle = handle
         self._kind = kind
         self._held: list[LogEvent] | None = None
         self._tasks: defaultdict[str, deque[TaskDone]] = defaultdict(lambda: deque(maxlen=_MAX_TASKS))
@@ -99,7 +99,7 @@ class Recorder(EventLog):
 
         A new cluster gets a history only once it has passed its preflight checks.
         """
-        before, began = self._cluster._stored, time.monotonic()
+        before, began = self._handle.stored, time.monotonic()
         self._held = None if before else []
         subject = _SUBJECTS.get(action, action) + (f" {format_names(nodes)}" if nodes else "")
 
@@ -160,13 +160,13 @@ class Recorder(EventLog):
     def read_file(self, name: str) -> bytes:
         data = None
         with _never_fail():
-            data = self._cluster.history.read(name)
+            data = self._handle.history.read(name)
         return data or b""
 
     def write_file(self, name: str, data: bytes) -> None:
         with _never_fail():
             if self.enabled and self._held is None:
-                self._cluster.history.write(name, data)
+                self._handle.history.write(name, data)
 
     def record_condition(self, event: Event) -> None:
         """Log what holds up the autoscaler, unless it has been logged since the last decision."""
@@ -187,7 +187,7 @@ class Recorder(EventLog):
             return True
         with _never_fail():
             if node.failure:
-                return any(self._cluster.history.path.glob(_name_evidence(node, "*")))
+                return any(self._handle.history.path.glob(_name_evidence(node, "*")))
             if node.instance_id in self._logged_losses:
                 return True
         return False
@@ -205,12 +205,12 @@ class Recorder(EventLog):
         with _never_fail():
             if self.enabled and self._held is None:
                 for name, data in self.take_snapshot(cluster).items():
-                    self._cluster.history.write(name, data)
+                    self._handle.history.write(name, data)
 
     def take_snapshot(self, cluster: ClusterRecord) -> dict[str, bytes]:
         """Return the cluster's record and the end of its setup log, without secrets."""
         files = {RECORD: json.dumps(describe_record(cluster, self._secrets), indent=2).encode()}
-        path = Path(self._cluster.repository.store.trace_path(cluster.name)).with_name(cluster.name + LOG)
+        path = Path(self._handle.repository.store.trace_path(cluster.name)).with_name(cluster.name + LOG)
         with contextlib.suppress(OSError):
             files[SETUP_LOG] = self.encode({"": path.read_text(encoding="utf-8", errors="replace")})
         return files
@@ -228,21 +228,21 @@ class Recorder(EventLog):
 
     def prune(self) -> None:
         with _never_fail():
-            if deleted := [history.selector for history in self._cluster.repository.histories.prune()]:
-                self._cluster.listener(Notice(f"Deleted the old history of {format_names(deleted)}."))
+            if deleted := [history.selector for history in self._handle.repository.histories.prune()]:
+                self._handle.listener(Notice(f"Deleted the old history of {format_names(deleted)}."))
 
     @cached_property
     def _secrets(self) -> set[str]:
-        cluster = self._cluster
-        secrets = find_secrets(cluster._base, cluster.cloud_access)
-        if not cluster._base.secrets:  # they are stored before the operation ends
+        handle = self._handle
+        secrets = find_secrets(handle.settings, handle.cloud_access)
+        if not handle.settings.secrets:  # they are stored before the operation ends
             with _never_fail():
-                secrets |= find_secrets(cluster._load() or cluster._base, cluster.cloud_access)
+                secrets |= find_secrets(handle.read() or handle.settings, handle.cloud_access)
         return secrets
 
     @cached_property
     def _logged_losses(self) -> set[str]:
-        return find_logged_losses(self._cluster.history)
+        return find_logged_losses(self._handle.history)
 
     def _save_evidence(self, node: NodeRecord, message: str, logs: Mapping[str, str]) -> dict[str, str]:
         tasks = (
@@ -257,15 +257,15 @@ class Recorder(EventLog):
             **logs,
         }
         name = _name_evidence(node, str(time.time_ns() // 10**6))
-        return {"evidence": name} if self._cluster.history.write(name, self.encode(sections)) else {}
+        return {"evidence": name} if self._handle.history.write(name, self.encode(sections)) else {}
 
     def _record_limits(self, before: ClusterRecord | None) -> None:
-        text = _describe_limits(self._cluster._base)
+        text = _describe_limits(self._handle.settings)
         if text != (_describe_limits(before) if before else ""):
             self.record("limit", f"Limits: {text or 'none'}")
 
     def _read_recent(self) -> list[LogEvent]:
-        return self._cluster.history.recent(_REPEAT_WINDOW)
+        return self._handle.history.recent(_REPEAT_WINDOW)
 
     def _append(
         self, kind: str, message: str, level: str, nodes: Collection[str], details: Mapping[str, Any]
@@ -278,7 +278,7 @@ class Recorder(EventLog):
                 self._write(event)
 
     def _write(self, event: LogEvent) -> None:
-        history = self._cluster.history
+        history = self._handle.history
         if history.append(replace(event, message=mask(event.message, self._secrets))):
             if count := _unlogged.pop(history.path, 0):
                 text = (
@@ -289,7 +289,7 @@ class Recorder(EventLog):
         _unlogged[history.path] += 1
         if not self._has_warned:
             self._has_warned, reason = True, history.check_writable() or "the write failed"
-            self._cluster.listener(Warned(f"Cannot write the history, so `logs` will lack events: {reason}."))
+            self._handle.listener(Warned(f"Cannot write the history, so `logs` will lack events: {reason}."))
 
     def _release(self) -> None:
         held, self._held = self._held, None

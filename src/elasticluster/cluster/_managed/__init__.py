@@ -16,12 +16,12 @@ from elasticluster.model import ClusterRecord, Report, Verdict
 
 if TYPE_CHECKING:
     from elasticluster.cluster._draft import Draft
-    from elasticluster.cluster._stored import StoredCluster
+    from elasticluster.cluster._handle import Handle
     from elasticluster.engine.configure import StartOptions
     from elasticluster.engine.operation import Context
 
 
-def check(cluster: StoredCluster, draft: Draft) -> None:
+def check(handle: Handle, draft: Draft) -> None:
     """Reject settings with which the autoscaler could not run. The engine's preflight checks the cloud."""
     record = draft.record
     if not (record.autoscaler and record.autoscaler.enabled):
@@ -29,13 +29,15 @@ def check(cluster: StoredCluster, draft: Draft) -> None:
     from elasticluster.cluster._managed import inputs, local
 
     if runs_on_frontend(record, draft.cloud_provider):
-        if cluster._stored and not record.stored_on:
-            with lock_autoscaler(cluster.repository.store, record):  # fails if the user is running one
+        if handle.stored and not record.stored_on:
+            with lock_autoscaler(handle.repository.store, record):  # fails if the user is running one
                 pass
         inputs.reject(inputs.find_problems(record))
-        inputs.check_inputs(inputs.find_inputs(record.setup), draft._access, record.login.user_key_private)
+        inputs.check_inputs(
+            inputs.find_inputs(record.setup), draft.cloud_access, record.login.user_key_private
+        )
     else:
-        local.check(cluster)
+        local.check(handle)
 
 
 def guard(context: Context) -> Context:
@@ -50,69 +52,69 @@ def guard(context: Context) -> Context:
     return replace(context, before_setup=protect)
 
 
-def finish(cluster: StoredCluster, report: Report, options: StartOptions) -> Report:
+def finish(handle: Handle, report: Report, options: StartOptions) -> Report:
     """Call :func:`reconcile` if a start or setup has left the cluster working; return the updated report."""
-    if not cluster.record.autoscaler:
+    if not handle.record.autoscaler:
         return report
     if not options.configure:
-        renew(cluster)
+        renew(handle)
     elif report.verdict not in (Verdict.NOT_READY, Verdict.NOT_CONFIGURED):
-        reconcile(cluster)
-    elif cluster.record.stored_on:
-        _drop_unstored_edits(cluster)
-    cluster.report = replace(report, cluster=cluster.record)
-    return cluster.report
+        reconcile(handle)
+    elif handle.record.stored_on:
+        _drop_unstored_edits(handle)
+    handle.report = replace(report, cluster=handle.record)
+    return handle.report
 
 
-def _drop_unstored_edits(cluster: StoredCluster) -> None:
+def _drop_unstored_edits(handle: Handle) -> None:
     """Undo the edits that waited for an installation, which would otherwise count as unsaved changes."""
-    record = keep_installed(cluster.record, cluster._store.load(cluster.name))
-    if record.setup != cluster.record.setup and "setup" not in cluster._supplied:
-        cluster._setup_provider = None
-    cluster._adopt(record)
+    record = keep_installed(handle.record, handle.store.load(handle.name))
+    if record.setup != handle.record.setup and "setup" not in handle.providers.supplied:
+        handle.providers.setup = None
+    handle.adopt(record)
 
 
-def reconcile(cluster: StoredCluster) -> None:
+def reconcile(handle: Handle) -> None:
     """Install, upgrade or remove the autoscaler, as the record says. Safe to repeat after an interruption."""
     from elasticluster.cluster._managed import local
     from elasticluster.cluster._managed.install import Installation
 
-    cluster.saved()  # the operation in progress has written the record
-    with cluster._locked():
-        record = cluster.record
+    handle.mark_saved()  # the operation in progress has written the record
+    with handle.lock():
+        record = handle.record
         if record.autoscaler is None:
             return
-        if runs_on_frontend(record, cluster.cloud_provider):
-            Installation(cluster).install()
+        if runs_on_frontend(record, handle.cloud_provider):
+            Installation(handle).install()
         elif record.autoscaler.enabled:
-            local.ensure(cluster)
+            local.ensure(handle)
         else:
-            local.remove(cluster)
+            local.remove(handle)
             installed = record.autoscaler.node or record.autoscaler.identity
-            if not installed or Installation(cluster).remove():
-                cluster._amend(autoscaler=None)
-                cluster._store.save(cluster.record)
+            if not installed or Installation(handle).remove():
+                handle.amend(autoscaler=None)
+                handle.store.save(handle.record)
 
 
-def upgrade(cluster: StoredCluster) -> None:
+def upgrade(handle: Handle) -> None:
     """Restart a background autoscaler that cannot read this release's record. The caller has the lock."""
-    record = cluster.record
+    record = handle.record
     if record.autoscaler and not record.stored_on:
         try:
-            cluster._store.check_upgrade(record)
+            handle.store.check_upgrade(record)
         except ClusterLocked:
             from elasticluster.cluster._managed import local
 
-            if local.LocalService(cluster).read_report():
-                local.ensure(cluster)
+            if local.LocalService(handle).read_report():
+                local.ensure(handle)
 
 
-def renew(cluster: StoredCluster) -> None:
+def renew(handle: Handle) -> None:
     """Renew an identity that would expire before the cluster's lifetime ends. The caller holds the lock."""
-    record = cluster.record
+    record = handle.record
     if record.autoscaler and record.autoscaler.enabled and record.autoscaler.version:
         from elasticluster.cluster._managed.install import Installation
         from elasticluster.engine.managed.identity import is_due
 
-        if is_due(record, cluster._context().wall_time()):
-            Installation(cluster).renew()
+        if is_due(record, handle.context().wall_time()):
+            Installation(handle).renew()

@@ -26,7 +26,7 @@ class _LocalLoop(ManagedLoop):
                 log_event(Notice(f"For earlier events: {CommandLine('logs', self.cluster.name)}"))
         if super().step():
             return True
-        LocalService(self.cluster).delete_files()
+        LocalService(self._handle).delete_files()
         return False
 
 

@@ -10,10 +10,10 @@ from typing import Protocol
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import layout
 from elasticluster.cluster._managed.local import LocalService
 from elasticluster.cluster._managed.report import RoundReport, name_report
-from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.events import Warned
 from elasticluster.engine.scaling.service import ServiceState, ServiceStatus, find_early_expiry, is_managed
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -57,15 +57,15 @@ class Service(Protocol):
 class FrontendService:
     """The systemd service on a node, reached over SSH."""
 
-    def __init__(self, cluster: StoredCluster, node: str) -> None:
-        self._cluster, self._node = cluster, node
+    def __init__(self, handle: Handle, node: str) -> None:
+        self._handle, self._node = handle, node
 
     @property
     def has_log(self) -> bool:
-        return not self._cluster.record.paused
+        return not self._handle.record.paused
 
     def read_report(self) -> RoundReport | None:
-        path = f"{layout.STORAGE}/{name_report(self._cluster.uuid)}"
+        path = f"{layout.STORAGE}/{name_report(self._handle.uuid)}"
         script = 'systemctl show --property=MainPID --value "$1" && { head -c 65536 "$2" 2>/dev/null || :; }'
         pid, _, text = self._run("sh", "-c", script, "sh", layout.UNIT, path).partition("\n")
         if pid in ("", "0"):
@@ -77,8 +77,8 @@ class FrontendService:
         self._run("systemctl", "kill", "--kill-who=main", "--signal=USR1", layout.UNIT)
 
     def follow_log(self, write: Callable[[str], None]) -> None:
-        cluster, position, last_error = self._cluster, f"--lines={_BACKLOG}", ""
-        while is_managed(cluster.record):
+        handle, position, last_error = self._handle, f"--lines={_BACKLOG}", ""
+        while is_managed(handle.record):
             try:
                 options = ("--quiet", "--no-pager", "--output=cat", "--show-cursor", position)
                 lines = self._run("journalctl", f"--unit={layout.UNIT}", *options).splitlines()
@@ -89,16 +89,16 @@ class FrontendService:
                 last_error = ""
             except ReadinessError as error:
                 if error.message != last_error:
-                    cluster.listener(Warned(error.message))
+                    handle.listener(Warned(error.message))
                 last_error = error.message
             time.sleep(_FOLLOW_INTERVAL)
             try:
-                cluster.reload()
+                handle.reload()
             except ClusterNotFound:
                 return
 
     def _run(self, *argv: str) -> str:
-        record, context = self._cluster.record, self._cluster._context()
+        record, context = self._handle.record, self._handle.context()
         node = record.node(self._node)
         try:
             if node is None or node.state is NodeState.PAUSED or not (node.address and node.host_keys):
@@ -113,28 +113,28 @@ class FrontendService:
             ) from error
 
 
-def find_service(cluster: StoredCluster) -> Service:
-    node = _get_node(cluster)
-    return FrontendService(cluster, node) if node else LocalService(cluster)
+def find_service(handle: Handle) -> Service:
+    node = _get_node(handle)
+    return FrontendService(handle, node) if node else LocalService(handle)
 
 
-def read_service_status(cluster: StoredCluster, *, reachable: bool = True) -> ServiceStatus | None:
+def read_service_status(handle: Handle, *, reachable: bool = True) -> ServiceStatus | None:
     """Query a cluster's managed autoscaler if its node is `reachable`. Return None if it has none."""
-    record = cluster.record
+    record = handle.record
     if not (record.autoscaler and is_managed(record)):
         return None
     status = ServiceStatus(
         state=ServiceState.STOPPED,
         node=record.autoscaler.node,
         identity=record.autoscaler.identity,
-        expires_in=find_early_expiry(record, cluster._context().wall_time()),
+        expires_in=find_early_expiry(record, handle.context().wall_time()),
     )
     if not reachable:
         return replace(
             status, state=ServiceState.UNKNOWN, error=f"Cannot reach the autoscaler on {status.node}."
         )
     try:
-        report = find_service(cluster).read_report()
+        report = find_service(handle).read_report()
     except ReadinessError as error:
         return replace(status, state=ServiceState.UNKNOWN, error=error.message)
     if report is None:
@@ -145,15 +145,15 @@ def read_service_status(cluster: StoredCluster, *, reachable: bool = True) -> Se
     return replace(status, state=ServiceState.FAILING if failing else state, error=error_text)
 
 
-def require_running(cluster: StoredCluster) -> RoundReport:
+def require_running(handle: Handle) -> RoundReport:
     """Return the report of a cluster's managed autoscaler; raise ReadinessError if it is not running."""
-    record = cluster.record
-    if record.paused and _get_node(cluster):
+    record = handle.record
+    if record.paused and _get_node(handle):
         raise ReadinessError(
             f"Cluster '{record.name}' is paused, and so is its autoscaler.",
             hint=f"To resume it: {CommandLine('resume', record.name)}",
         )
-    if report := find_service(cluster).read_report():
+    if report := find_service(handle).read_report():
         return report
     raise ReadinessError(
         f"The managed autoscaler of cluster '{record.name}' is not running.",
@@ -161,21 +161,21 @@ def require_running(cluster: StoredCluster) -> RoundReport:
     )
 
 
-def request_round(cluster: StoredCluster) -> list[str]:
+def request_round(handle: Handle) -> list[str]:
     """Have a managed autoscaler run a round, wait for it, and return its decisions.
 
     Raises:
         ElastiClusterError: the autoscaler is not running, or the round failed.
     """
-    before, clock = require_running(cluster), cluster._context().clock
+    before, clock = require_running(handle), handle.context().clock
     began = answered = clock.now()
     due = began if before.pid else began + _STARTUP_TIME
     while clock.now() < began + _ROUND_TIMEOUT:
         try:
             if clock.now() >= due:
-                find_service(cluster).trigger_round()
+                find_service(handle).trigger_round()
                 due = math.inf
-            report, answered = require_running(cluster), clock.now()
+            report, answered = require_running(handle), clock.now()
         except _UnreachableError:  # a small frontend is busy while it sets workers up
             if clock.now() - answered > _OUTAGE_TIMEOUT:
                 raise
@@ -185,7 +185,7 @@ def request_round(cluster: StoredCluster) -> list[str]:
         clock.sleep(min(_MAX_POLL_INTERVAL, _MIN_POLL_INTERVAL + (clock.now() - began) / 4))
     raise ReadinessError(
         f"The autoscaler has not finished a round in {_ROUND_TIMEOUT} seconds.",
-        hint=f"To see its log: {CommandLine('autoscale', cluster.name)}",
+        hint=f"To see its log: {CommandLine('autoscale', handle.name)}",
     )
 
 
@@ -197,6 +197,6 @@ def _list_decisions(report: RoundReport) -> list[str]:
     return report.summary.splitlines()
 
 
-def _get_node(cluster: StoredCluster) -> str:
-    autoscaler = cluster.record.autoscaler
+def _get_node(handle: Handle) -> str:
+    autoscaler = handle.record.autoscaler
     return autoscaler.node if autoscaler else ""

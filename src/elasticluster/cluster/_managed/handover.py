@@ -6,7 +6,6 @@ import contextlib
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from elasticluster.cluster._mirror.client import Mirror
 from elasticluster.cluster._mirror.exchange import accept, as_authoritative
 from elasticluster.cluster._mirror.history import copy_history
 from elasticluster.cluster._mirror.link import Obstacle, open_session, read_record
@@ -19,39 +18,39 @@ from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, NodeRecord
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._stored import StoredCluster
+    from elasticluster.cluster._handle import Handle
 
 
-def hand_over(cluster: StoredCluster, node: NodeRecord) -> None:
+def hand_over(handle: Handle, node: NodeRecord) -> None:
     """Store the record on `node`, with this client's settings, and keep only a mirror here.
 
     The upload comes first, and has no effect until the caller starts the autoscaler. A crash therefore leaves
     either a local record or a complete handover.
     """
-    with cluster._locked():
-        mirror, record = Mirror(cluster), cluster.record
+    with handle.lock():
+        mirror, record = handle.mirror, handle.record
         if not (mirror.link and record.autoscaler):
-            raise StateError(f"Cluster '{cluster.name}' has no managed autoscaler.")
+            raise StateError(f"Cluster '{handle.name}' has no managed autoscaler.")
         if mirror.link.obstacle:
             raise mirror.link.build_error(record)
         if record.adopted and not record.stored_on:
-            record = _recover(cluster, node)
+            record = _recover(handle, node)
         record = replace(record, stored_on=node.name)
         mirror.link.upload(record)
-        cluster._adopt(record)
+        handle.adopt(record)
         mirror.catch_up()
 
 
-def _recover(cluster: StoredCluster, node: NodeRecord) -> ClusterRecord:
+def _recover(handle: Handle, node: NodeRecord) -> ClusterRecord:
     """Return an adopted record with the workers and the spending that only the frontend's record has."""
-    context = cluster._context()
-    listing = list_cluster_instances(cluster.record, context.provider)
-    record = reconcile(cluster.record, context, listing, adopt=True)
+    context = handle.context()
+    listing = list_cluster_instances(handle.record, context.provider)
+    record = reconcile(handle.record, context, listing, adopt=True)
     mirror = replace(record, stored_on=node.name)
     try:
-        with contextlib.closing(open_session(cluster.repository.store, mirror)) as session:
+        with contextlib.closing(open_session(handle.repository.store, mirror)) as session:
             remote = read_record(session)
-            copy_history(session, cluster.history)
+            copy_history(session, handle.history)
         earlier = remote and reconcile(accept(mirror, remote), context, listing, adopt=True)
     except StateError:  # the totals remain lower bounds
         return record
@@ -64,17 +63,17 @@ def _recover(cluster: StoredCluster, node: NodeRecord) -> ClusterRecord:
     return operation.cluster
 
 
-def take_back(cluster: StoredCluster) -> None:
+def take_back(handle: Handle) -> None:
     """Make the local record authoritative again, and delete the frontend's, which ends its autoscaler.
 
     Locking brings the mirror up to date. After a crash, the next command finds the frontend without a record
     and completes the step.
     """
-    with cluster._locked():
-        mirror, record = Mirror(cluster), cluster.record
+    with handle.lock():
+        mirror, record = handle.mirror, handle.record
         if mirror.link and record.stored_on:
             if mirror.link.obstacle in (Obstacle.UNREACHABLE, Obstacle.BROKEN, Obstacle.BUSY, Obstacle.NEWER):
                 raise mirror.link.build_error(record)
             mirror.catch_up(jobs=True)
             mirror.link.reclaim(as_authoritative(record))
-            cluster._adopt(as_authoritative(record))
+            handle.adopt(as_authoritative(record))

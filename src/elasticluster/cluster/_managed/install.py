@@ -11,12 +11,12 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import frontend, handover
 from elasticluster.cluster._managed.bundle import Bundle, bundle_software
 from elasticluster.cluster._managed.inputs import Inputs, check_inputs, find_inputs, find_problems, reject
 from elasticluster.cluster._managed.maintenance import find_proxy
 from elasticluster.cluster._managed.settings import ServiceSettings, digest_setup
-from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.images.selection import describe_image
 from elasticluster.engine.managed import identity
@@ -42,36 +42,36 @@ _ACTIONS = {
 class Installation:
     """The autoscaler on a cluster's frontend. The caller holds the cluster's lock."""
 
-    def __init__(self, cluster: StoredCluster) -> None:
-        self._cluster = cluster
-        self._node = find_frontend(cluster.record, cluster._context().setup)
+    def __init__(self, handle: Handle) -> None:
+        self._handle = handle
+        self._node = find_frontend(handle.record, handle.context().setup)
 
     def install(self) -> None:
         """Install or upgrade the service, check that it works, give it the record, and start it."""
-        cluster = self._cluster
-        software, inputs = bundle_software(cluster.record.cloud.type), self._find_inputs()
+        handle = self._handle
+        software, inputs = bundle_software(handle.record.cloud.type), self._find_inputs()
         files = {f"files{path}": path for path in inputs.files}
-        copies = Bundle({**files, _PUBLIC_KEY: Path(cluster._store.key_pair(cluster.record).public_path)})
+        copies = Bundle({**files, _PUBLIC_KEY: Path(handle.store.key_pair(handle.record).public_path)})
         self._save(node=self._node.name)
         # The metadata rule comes first, so that the identity is never open to all users.
         found = self._call("prepare", software=software.digest, inputs=copies.digest)
         self._authorize(found.get("public_key"))
         access = self._send_identity()  # early, because a cloud takes time to apply it
         if not found.get("has_software"):
-            cluster.listener(Notice(f"Installing the autoscaler on {self._node.name} …"))
-            proxy = find_proxy(cluster.record, self._node)
+            handle.listener(Notice(f"Installing the autoscaler on {self._node.name} …"))
+            proxy = find_proxy(handle.record, self._node)
             self._call("install", software, software=software.digest, proxy=proxy)
         if not found.get("has_inputs"):
             if inputs.named:
-                cluster.listener(Notice(f"Copying files for the autoscaler: {format_names(inputs.named)}"))
+                handle.listener(Notice(f"Copying files for the autoscaler: {format_names(inputs.named)}"))
             self._call("upload", copies, inputs=copies.digest)
         settings = self._build_settings(access, inputs, INPUTS / copies.digest)
         self._verify(software.digest, settings)
         self._call("activate", software=software.digest, settings=asdict(settings))
         self._save(version=software.digest)
-        handover.hand_over(cluster, self._node)
+        handover.hand_over(handle, self._node)
         self._restart(copies.digest)
-        cluster.listener(Notice(f"The autoscaler runs on {self._node.name}; this computer can go offline."))
+        handle.listener(Notice(f"The autoscaler runs on {self._node.name}; this computer can go offline."))
 
     def renew(self) -> None:
         """Give the service a renewed identity, without upgrading it."""
@@ -80,62 +80,60 @@ class Installation:
 
     def remove(self) -> bool:
         """Undo :meth:`install`. Return False if the frontend keeps the identity and its protection."""
-        cluster = self._cluster
+        handle = self._handle
         self._call("stop")
-        handover.take_back(cluster)
-        cluster._adopt(identity.release(cluster.record, cluster._context()))
+        handover.take_back(handle)
+        handle.adopt(identity.release(handle.record, handle.context()))
         released = self._autoscaler.identity is None
         if self._autoscaler.public_key:
-            authorize_key(cluster.record, cluster._context(), "")  # its private half is deleted in any case
+            authorize_key(handle.record, handle.context(), "")  # its private half is deleted in any case
         self._call("uninstall", unblock=released)
         if self._autoscaler.public_key:
-            cluster.listener(Notice(f"Removed the autoscaler from {self._node.name}."))
+            handle.listener(Notice(f"Removed the autoscaler from {self._node.name}."))
         self._save(public_key="", version="")
         return released
 
     @property
     def _autoscaler(self) -> ManagedAutoscaler:
-        return self._cluster.record.autoscaler or ManagedAutoscaler()
+        return self._handle.record.autoscaler or ManagedAutoscaler()
 
     def _save(self, **changes: Any) -> None:
-        record = replace(self._cluster.record, autoscaler=replace(self._autoscaler, **changes))
-        self._cluster._store.save(record)
-        self._cluster._adopt(record).saved()
+        self._handle.save(replace(self._handle.record, autoscaler=replace(self._autoscaler, **changes)))
 
     def _find_inputs(self) -> Inputs:
-        cluster = self._cluster
-        reject(find_problems(cluster.record))
-        inputs = find_inputs(cluster.record.setup)
-        check_inputs(inputs, cluster.cloud_access, cluster._store.key_pair(cluster.record).private_path)
+        handle = self._handle
+        reject(find_problems(handle.record))
+        inputs = find_inputs(handle.record.setup)
+        check_inputs(inputs, handle.cloud_access, handle.store.key_pair(handle.record).private_path)
         return inputs
 
     def _authorize(self, key: Json) -> None:
         if not (isinstance(key, str) and PUBLIC_KEY_RE.fullmatch(key)):
             raise self._build_error("generate a key for", "the reply is not an Ed25519 public key")
         self._save(public_key=key)
-        cluster = self._cluster
-        errors = authorize_key(cluster.record, cluster._context(), key)
+        handle = self._handle
+        errors = authorize_key(handle.record, handle.context(), key)
         if self._node.name in errors:
             raise self._build_error("authorize the key of", errors[self._node.name])
         for name, error in errors.items():
-            retry = CommandLine("setup", cluster.name)
-            cluster.listener(Warned(f"The autoscaler cannot log in to {name} ({error}). To retry: {retry}"))
+            retry = CommandLine("setup", handle.name)
+            handle.listener(Warned(f"The autoscaler cannot log in to {name} ({error}). To retry: {retry}"))
 
     def _send_identity(self) -> AutoscalerAccess:
-        cluster = self._cluster
-        record, access = identity.ensure(cluster.record, cluster._context())
+        handle = self._handle
+        record, access = identity.ensure(handle.record, handle.context())
         if access.files:
             self._call("store_identity", files={**access.files})
-        cluster._adopt(record)
+        handle.adopt(record)
         self._save()
         return access
 
     def _restart(self, inputs: str = "") -> None:
         self._call("start", inputs=inputs)
-        self._cluster._context().provider.retire_secrets(self._cluster.record)
+        self._handle.context().provider.retire_secrets(self._handle.record)
 
     def _build_settings(self, access: AutoscalerAccess, inputs: Inputs, copies: Path) -> ServiceSettings:
-        record, context = self._cluster.record, self._cluster._context()
+        record, context = self._handle.record, self._handle.context()
         images = {kind: describe_image(context.setup, item.spec) for kind, item in record.elastic.items()}
         return ServiceSettings(
             cloud_type=access.cloud.type,
@@ -151,7 +149,7 @@ class Installation:
         )
 
     def _verify(self, software: str, settings: ServiceSettings) -> None:
-        record = self._cluster.record
+        record = self._handle.record
         login = Login(probe_timeout=record.login.probe_timeout)
         record = replace(record, cloud=settings.cloud, login=login, runs=())
         trial = {"record": encode(record), "settings": asdict(settings)}
@@ -159,22 +157,22 @@ class Installation:
         if reply.get("error"):
             error = self._build_error("complete a trial run of", frontend.flatten(reply["error"]))
             if reply.get("denied"):
-                grants = self._cluster.cloud_provider.describe_grants(self._cluster.record)
+                grants = self._handle.cloud_provider.describe_grants(self._handle.record)
                 error.hint = f"{grants}\n{error.hint}".lstrip()
             raise error
 
     def _call(self, verb: str, bundle: Bundle | None = None, /, **args: Json) -> dict[str, Json]:
-        cluster = self._cluster
-        target = build_ssh_target(cluster.record, self._node, cluster._store.key_pair(cluster.record))
+        handle = self._handle
+        target = build_ssh_target(handle.record, self._node, handle.store.key_pair(handle.record))
         try:
-            return frontend.send(target, cluster.known_hosts_file, verb, args, bundle)
+            return frontend.send(target, handle.known_hosts_file, verb, args, bundle)
         except ReadinessError as error:
             raise self._build_error(_ACTIONS.get(verb, verb), error.message) from error
 
     def _build_error(self, action: str, reason: str) -> ClusterError:
         return ClusterError(
             f"Could not {action} the autoscaler on {self._node.name}: {reason}",
-            hint=f"The cluster is running. To try again: {CommandLine('setup', self._cluster.name)}",
+            hint=f"The cluster is running. To try again: {CommandLine('setup', self._handle.name)}",
         )
 
 

@@ -20,9 +20,9 @@ from typing import Any
 
 from elasticluster._util.files import file_errors, open_private
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._locks import has_autoscaler
 from elasticluster.cluster._managed.report import RoundReport, locate_report
-from elasticluster.cluster._stored import StoredCluster
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ClusterError, ClusterLocked, ConfigurationError, ElastiClusterError
 from elasticluster.naming import printable
@@ -42,12 +42,12 @@ _BACKLOG = 20  # lines
 class LocalService:
     """The background process of one cluster."""
 
-    def __init__(self, cluster: StoredCluster) -> None:
-        self._cluster = cluster
+    def __init__(self, handle: Handle) -> None:
+        self._handle = handle
 
     @property
     def log_path(self) -> Path:
-        report = locate_report(self._cluster)
+        report = locate_report(self._handle)
         return report.with_name(f"{report.name}.log")
 
     @property
@@ -57,7 +57,7 @@ class LocalService:
     def read_report(self) -> RoundReport | None:
         """Return the process's report, or None if it is not running."""
         try:
-            report = RoundReport.parse(locate_report(self._cluster).read_text(encoding="utf-8"))
+            report = RoundReport.parse(locate_report(self._handle).read_text(encoding="utf-8"))
         except (OSError, ValueError):
             return None
         return report if report and self._holds_lock(report.pid) else None
@@ -84,9 +84,9 @@ class LocalService:
 
     def start(self) -> None:
         """Start the process, and wait until it is the cluster's autoscaler."""
-        cluster = self._cluster
-        request = json.dumps({**_describe_storage(cluster), "cluster": cluster.name})  # may have a password
-        command = ["/bin/sh", "-c", _DETACH, "sh", sys.executable, "-P", "-m", _MAIN, cluster.name]
+        handle = self._handle
+        request = json.dumps({**_describe_storage(handle), "cluster": handle.name})  # may have a password
+        command = ["/bin/sh", "-c", _DETACH, "sh", sys.executable, "-P", "-m", _MAIN, handle.name]
         with file_errors("write", self.log_path), open_private(self.log_path, "ab") as log:
             try:
                 reply = subprocess.run(
@@ -105,8 +105,8 @@ class LocalService:
                 reply = f"It did not respond within {_START_TIMEOUT} seconds."
         if reply != READY:
             raise ClusterError(
-                f"Could not start the autoscaler of cluster '{cluster.name}'. {reply}".strip(),
-                hint=f"Its log: {self.log_path}\nTo try again: {CommandLine('setup', cluster.name)}",
+                f"Could not start the autoscaler of cluster '{handle.name}'. {reply}".strip(),
+                hint=f"Its log: {self.log_path}\nTo try again: {CommandLine('setup', handle.name)}",
             )
 
     def stop(self) -> bool:
@@ -124,7 +124,7 @@ class LocalService:
         raise ClusterError(f"The autoscaler (process {report.pid}) did not exit, even after SIGKILL.")
 
     def delete_files(self) -> None:
-        for path in (locate_report(self._cluster), self.log_path):
+        for path in (locate_report(self._handle), self.log_path):
             with contextlib.suppress(OSError):
                 path.unlink()
 
@@ -136,52 +136,52 @@ class LocalService:
     def _holds_lock(self, pid: int) -> bool:
         """Return whether a process on this computer is the autoscaler. Its ID may have been reused."""
         try:
-            with self._cluster.repository.store.lock(name_autoscaler_lock(self._cluster.record)):
+            with self._handle.repository.store.lock(name_autoscaler_lock(self._handle.record)):
                 return False
         except ElastiClusterError as error:
             return isinstance(error, ClusterLocked) and error.pid == pid
 
 
-def check(cluster: StoredCluster) -> None:
+def check(handle: Handle) -> None:
     """Raise an error if :func:`ensure` could not start the process. Nothing is changed."""
-    _describe_storage(cluster)
-    running = cluster._stored and has_autoscaler(cluster.repository.store, cluster.record)
-    if running and not LocalService(cluster).read_report():
-        uninstall = CommandLine("autoscale", "--uninstall", cluster.name)
+    _describe_storage(handle)
+    running = handle.stored and has_autoscaler(handle.repository.store, handle.record)
+    if running and not LocalService(handle).read_report():
+        uninstall = CommandLine("autoscale", "--uninstall", handle.name)
         raise ClusterLocked(
-            f"Cluster `{cluster.name}` cannot get a managed autoscaler while another autoscaler is running.",
+            f"Cluster `{handle.name}` cannot get a managed autoscaler while another autoscaler is running.",
             hint=f"Stop it first. If it is a service: {uninstall}",
         )
 
 
-def ensure(cluster: StoredCluster) -> None:
+def ensure(handle: Handle) -> None:
     """Start the process. A running one is replaced, so that it has the current version and environment.
 
     The caller holds the cluster's lock, so the old process is not in the middle of a change.
     """
-    service = LocalService(cluster)
+    service = LocalService(handle)
     action = "Restarted" if service.stop() else "Started"
     service.start()
-    cluster.listener(Notice(f"{action} the autoscaler in the background."))
+    handle.listener(Notice(f"{action} the autoscaler in the background."))
 
 
-def remove(cluster: StoredCluster) -> None:
+def remove(handle: Handle) -> None:
     """End the process and delete its files, if there are any."""
-    service = LocalService(cluster)
+    service = LocalService(handle)
     if service.stop():
-        cluster.listener(Notice("Stopped the managed autoscaler."))
+        handle.listener(Notice("Stopped the managed autoscaler."))
     service.delete_files()
 
 
-def _describe_storage(cluster: StoredCluster) -> dict[str, str]:
-    repository: Any = cluster.repository
+def _describe_storage(handle: Handle) -> dict[str, str]:
+    repository: Any = handle.repository
     repositories = resolve_name("elasticluster.repository")  # which imports this package
     if isinstance(repository, repositories.SqlRepository):
         return {"directory": repository.storage_path, "url": repository.url}
     if isinstance(repository, repositories.DiskRepository):
         return {"directory": repository.storage_path, "url": ""}
     raise ConfigurationError(
-        f"A managed autoscaler cannot read cluster '{cluster.name}', which is stored in {repository.place}.",
+        f"A managed autoscaler cannot read cluster '{handle.name}', which is stored in {repository.place}.",
         hint="Store it in a directory or a database, or run `Autoscaler` in a thread of your program.",
     )
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Annotated, Self, TypeAlias
 
 from elasticluster._util.replies import ReplyError, decode_reply
-from elasticluster.cluster._stored import StoredCluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.naming import check_cluster_name, printable
 
 _Lines: TypeAlias = Annotated[str, lambda text: "\n".join(map(printable, text.splitlines()))]
@@ -48,5 +48,5 @@ def name_report(uuid: str) -> str:
     return f"{check_cluster_name(uuid)}.autoscaler"
 
 
-def locate_report(cluster: StoredCluster) -> Path:
-    return Path(cluster.known_hosts_file).with_name(name_report(cluster.uuid))
+def locate_report(handle: Handle) -> Path:
+    return Path(handle.known_hosts_file).with_name(name_report(handle.uuid))

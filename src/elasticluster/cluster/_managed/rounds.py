@@ -65,7 +65,7 @@ class ManagedLoop(Autoscaler):
                 self.run()
             finally:
                 with contextlib.suppress(OSError):
-                    locate_report(self.cluster).unlink()
+                    locate_report(self._handle).unlink()
 
     def step(self) -> bool:
         try:
@@ -96,7 +96,7 @@ class ManagedLoop(Autoscaler):
         return self._round
 
     def _finish_round(self, plan: ScalePlan | None = None, error: ElastiClusterError | None = None) -> None:
-        state = read_state(self.cluster.record, self.cluster._store)
+        state = read_state(self.cluster.record, self._handle.store)
         held_up = isinstance(error, ClusterLocked) or bool(plan and plan.suspended and state.in_progress)
         self._retry_delay = 2 * (self._retry_delay or _FIRST_RETRY / 2) if held_up else None
         suspension = [f"Not scaling: {plan.suspended}"] if plan and plan.suspended else []
@@ -110,7 +110,7 @@ class ManagedLoop(Autoscaler):
 
     def _publish(self, **changes: int | str) -> None:
         self._progress = replace(self._progress, **changes)  # type: ignore[arg-type]
-        path = locate_report(self.cluster)
+        path = locate_report(self._handle)
         temporary = path.with_name(f".{path.name}.new")
         with contextlib.suppress(OSError):
             temporary.write_text(json.dumps(asdict(self._progress)), encoding="utf-8")

@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import cast
 
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import reserve
 from elasticluster.cluster._managed.inputs import relocate
 from elasticluster.cluster._managed.rounds import ManagedLoop, log_event
@@ -100,11 +101,12 @@ class _FrontendCluster(Cluster):
 
     @property  # type: ignore[misc] # nothing replaces it here
     def setup_provider(self) -> AbstractSetupProvider:
-        if self._setup_provider is None:
-            setup, settings = self._base.setup, self.settings
-            self._setup_provider = provider = _Setup(**relocate(setup, settings.paths).args)
+        providers = self._handle.providers
+        if providers.setup is None:
+            setup, settings = self._handle.settings.setup, self.settings
+            providers.setup = provider = _Setup(**relocate(setup, settings.paths).args)
             provider.images = settings if digest_setup(setup) == settings.setup_digest else None
-        return self._setup_provider
+        return providers.setup
 
 
 class _FrontendLoop(ManagedLoop):
@@ -136,7 +138,7 @@ def serve() -> int:
     os.environ.setdefault("ANSIBLE_FORKS", str(max(5, min(memory // _MEMORY_PER_FORK, 50))))
     signal.signal(signal.SIGUSR1, lambda *_: installer.RESUMED.touch())  # the user has asked for a round
     cluster = _load_installed()
-    wait_for_resume(cluster.record, cluster._context(), installer.RESUMED)
+    wait_for_resume(cluster.record, Handle.of(cluster).context(), installer.RESUMED)
     _FrontendLoop(_load_installed(), _load_installed).serve()
     return 0  # systemd starts it again, and gives up if the record is gone
 
@@ -167,10 +169,10 @@ def verify(trial: Json) -> Json:
         try:
             DiskStore(directory).save(decode(trial["record"], "The uploaded record"))
             cluster = load_cluster(Path(directory), ServiceSettings(**trial["settings"]))
-            _check_access(cluster, cluster._context().clock.now() + _PROPAGATION_TIMEOUT)
-            cluster._context().setup.check(cluster.record)
+            _check_access(cluster, Handle.of(cluster).context().clock.now() + _PROPAGATION_TIMEOUT)
+            Handle.of(cluster).context().setup.check(cluster.record)
             cast("_Setup", cluster.setup_provider).check_playbooks(cluster.setup_job())
-            Scale(cluster).plan()
+            Scale(Handle.of(cluster)).plan()
         except CredentialsError as error:  # the user's computer says how to grant the rights
             return {"error": error.message, "denied": True}
         except ElastiClusterError as error:
@@ -181,16 +183,16 @@ def verify(trial: Json) -> Json:
 def _check_access(cluster: Cluster, deadline: float) -> None:
     while True:
         try:
-            record, context = cluster.record, cluster._context()
+            record, context = cluster.record, Handle.of(cluster).context()
             requests = build_trial_requests(record, context, context.store.key_pair(record), record.elastic)
             context.provider.list_instances(record.uuid)
             return context.provider.check_launch_access(record, requests)
         except CredentialsError:
-            clock = cluster._context().clock
+            clock = Handle.of(cluster).context().clock
             if clock.now() > deadline:
                 raise
             clock.sleep(5)
-            cluster._cloud_provider = None  # an SDK may remember that it found no credentials
+            Handle.of(cluster).providers.cloud = None  # an SDK may remember that it found no credentials
 
 
 def pause_instances(cluster: ClusterRecord, context: Context) -> None:
@@ -208,7 +210,7 @@ def shut_down() -> int:
     cluster = _load_installed()
     cluster.listener = log_event
     if get_capabilities(cluster.cloud_access).bills_stopped:
-        pause_instances(cluster.record, cluster._context())
+        pause_instances(cluster.record, Handle.of(cluster).context())
     return 0
 
 

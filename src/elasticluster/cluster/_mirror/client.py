@@ -7,17 +7,18 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple, Protocol, Self
+from typing import NamedTuple, Protocol
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
+from elasticluster.cluster._locks import lock_threads
 from elasticluster.cluster._mirror import exchange
 from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
 from elasticluster.cluster._mirror.history import copy_history, mark_final, read_progress
 from elasticluster.cluster._mirror.link import Link, Obstacle, find_link, open_session, read_record
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session
 from elasticluster.cluster._mirror.wake import Wake
-from elasticluster.cluster._view import Repository
+from elasticluster.cluster._repository import Repository
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.engine.limits.ledger import as_incomplete
@@ -25,6 +26,7 @@ from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
+from elasticluster.engine.ports import ClusterStore
 from elasticluster.engine.start import check_start
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import (
@@ -48,24 +50,24 @@ _INDEPENDENT = ("stop", "pause", "update")
 """The operations that work without the frontend."""
 
 
-class _Cluster(Protocol):
-    """The part of a cluster object that is needed to mirror its record."""
+class _Handle(Protocol):
+    """The part of :class:`.Handle`, which owns the mirror, that is needed to keep it current."""
 
-    name: str
-    uuid: str
     repository: Repository
     listener: Listener
-    _stored: ClusterRecord | None
+    stored: ClusterRecord | None
 
+    @property
+    def name(self) -> str: ...
+    @property
+    def uuid(self) -> str: ...
     @property
     def record(self) -> ClusterRecord: ...
     @property
     def history(self) -> History: ...
-    @property
-    def _thread_lock(self) -> threading.RLock: ...
-    def _context(self) -> Context: ...
-    def _load(self) -> ClusterRecord | None: ...
-    def _adopt(self, record: ClusterRecord) -> Self: ...
+    def context(self) -> Context: ...
+    def read(self) -> ClusterRecord | None: ...
+    def adopt(self, record: ClusterRecord) -> None: ...
 
 
 class HistoryLoss(NamedTuple):
@@ -78,18 +80,22 @@ class HistoryLoss(NamedTuple):
 class Mirror:
     """The mirror of one cluster's record."""
 
-    def __init__(self, cluster: _Cluster) -> None:
-        self._cluster, self._store = cluster, cluster.repository.store
+    def __init__(self, handle: _Handle) -> None:
+        self._handle = handle
         self.remote: ClusterRecord | None = None  # as last read by `refresh`; untrusted
-        self._woken: Wake | None = None
+        self._woken: Wake | None = None  # by the operation that is being admitted
+
+    @property
+    def _store(self) -> ClusterStore:
+        return self._handle.repository.store
 
     @property
     def link(self) -> Link | None:
-        return find_link(self._store, self._cluster.name)
+        return find_link(self._store, self._handle.name)
 
     def refresh(self, *, jobs: bool = False) -> str:
         """Update the mirror and the history without locking the frontend; return a warning if that fails."""
-        mirror = self._load()
+        mirror, self.remote = self._load(), None
         if mirror is None:
             return ""
         if link := self.link:
@@ -115,7 +121,7 @@ class Mirror:
                         with contextlib.closing(self._open(mirror)) as session:
                             while not done.wait(_FOLLOW_INTERVAL):
                                 session.request("ping")
-                                copy_history(session, self._cluster.history)
+                                copy_history(session, self._handle.history)
                 done.wait(_RECONNECT_INTERVAL)
 
         threading.Thread(target=follow, daemon=True).start()
@@ -135,7 +141,7 @@ class Mirror:
                 link.connect(moved)
         if link and link.session and link.session.version and (jobs or not link.copied):
             link.copied = True
-            copy_history(link.session, self._cluster.history, jobs=jobs)
+            copy_history(link.session, self._handle.history, jobs=jobs)
 
     @contextlib.contextmanager
     def admit(self, action: str) -> Iterator[str]:
@@ -147,6 +153,13 @@ class Mirror:
         if not (link and link.is_remote):
             yield action
             return
+        outer, self._woken = self._woken, None
+        try:
+            yield from self._admit(link, action)
+        finally:
+            self._woken = outer
+
+    def _admit(self, link: Link, action: str) -> Iterator[str]:
         with self._pausing_on_failure(link, lambda: True):
             if action not in _INDEPENDENT:
                 self._prepare(link, action)
@@ -179,18 +192,18 @@ class Mirror:
                     if self._load():
                         self._store.save(mirror)
                         if wake.has_record and not warning:
-                            mark_final(self._cluster.history)
+                            mark_final(self._handle.history)
                 if warning and isinstance(error, ElastiClusterError):
                     error.hint = f"{error.hint}\n{warning}".lstrip()
                 elif warning:
-                    self._cluster.listener(Warned(warning))
+                    self._handle.listener(Warned(warning))
             raise
 
     def check_start(self) -> None:
         """For a dry run, raise the error with which :meth:`admit` would reject a start."""
-        record = self._cluster.record
+        record = self._handle.record
         if record.stored_on:
-            listing = list_cluster_instances(record, self._cluster._context().provider, strict=True)
+            listing = list_cluster_instances(record, self._handle.context().provider, strict=True)
             if record.stored_on not in plan_start(record, listing).present:
                 self._check_promotion(listing)
 
@@ -222,9 +235,9 @@ class Mirror:
         reason = self.refresh(jobs=True)
         if not reason or (self.link and not self.unread_history):  # a round does not prevent copying
             return None
-        record = self._cluster.record
+        record = self._handle.record
         with contextlib.suppress(ElastiClusterError):
-            listing = list_cluster_instances(record, self._cluster._context().provider)
+            listing = list_cluster_instances(record, self._handle.context().provider)
             return HistoryLoss(reason, record.stored_on in plan_start(record, listing).present)
         return HistoryLoss(reason, recoverable=True)
 
@@ -232,28 +245,28 @@ class Mirror:
         """Close the connection before the frontend is paused, which would leave it hanging."""
         if self.link:
             if self.is_writable:
-                mark_final(self._cluster.history)
+                mark_final(self._handle.history)
             self.link.disconnect("it is paused")
 
     def _prepare(self, link: Link, action: str) -> None:
         if link.obstacle is Obstacle.UNREACHABLE and action in ("start", "resume"):
             self._recover(link)
         elif link.obstacle is Obstacle.BROKEN and action in _RECONCILING:
-            self._repair(link, self._store.load(self._cluster.name))
-            self._rebase(self._store.load(self._cluster.name))
+            self._repair(link, self._store.load(self._handle.name))
+            self._rebase(self._store.load(self._handle.name))
             self.catch_up()
         replaceable = link.obstacle in (Obstacle.OLDER, Obstacle.DAMAGED) and action in _RECONCILING
         if replaceable or link.obstacle is Obstacle.MISSING:
             self._take_over(link)
         if link.obstacle:
-            raise link.build_error(self._cluster.record)
-        if link.remote and (stored := self._cluster._stored):
-            ours = exchange.list_differences(self._cluster.record, link.remote)  # with the template's edits
+            raise link.build_error(self._handle.record)
+        if link.remote and (stored := self._handle.stored):
+            ours = exchange.list_differences(self._handle.record, link.remote)  # with the template's edits
             theirs = exchange.list_differences(stored, link.remote)
             self._check_settings([label for label in theirs if label in ours], action)
 
     def _check_settings(self, differences: Sequence[str], action: str) -> None:
-        name = self._cluster.name
+        name = self._handle.name
         problem = f"The {' and '.join(differences)} of cluster '{name}' were changed from another computer."
         if differences and action not in _RECONCILING:
             raise StateError(
@@ -262,18 +275,18 @@ class Mirror:
                 f"and apply them: {CommandLine('setup', name)}",
             )
         if differences:
-            self._cluster.listener(Warned(f"{problem} This computer's settings will replace them."))
+            self._handle.listener(Warned(f"{problem} This computer's settings will replace them."))
 
     def _take_over(self, link: Link) -> None:
         """Make the mirror authoritative although the frontend is running."""
-        cluster, context = self._cluster, self._cluster._context()
-        listing = list_cluster_instances(cluster.record, context.provider, strict=True)
+        handle, context = self._handle, self._handle.context()
+        listing = list_cluster_instances(handle.record, context.provider, strict=True)
         text = (
             f"Taking the record back from the frontend, because {link.reason}. "
             "Its autoscaler is off until a `setup` or `start` succeeds."
         )
-        cluster.listener(Notice(text) if link.obstacle is Obstacle.OLDER else Warned(text))
-        mirror = self._store.load(cluster.name)
+        handle.listener(Notice(text) if link.obstacle is Obstacle.OLDER else Warned(text))
+        mirror = self._store.load(handle.name)
         mirror = mirror if link.obstacle is Obstacle.OLDER else as_incomplete(mirror)
         stored = as_authoritative(reconcile(mirror, context, listing, adopt=True))
         link.reclaim(stored)
@@ -281,8 +294,8 @@ class Mirror:
 
     def _recover(self, link: Link) -> None:
         """Reach a frontend that is stopped or behind an outdated firewall, or give up one that is gone."""
-        cluster, context = self._cluster, self._cluster._context()
-        record, frontend = cluster.record, get_frontend(cluster.record)
+        handle, context = self._handle, self._handle.context()
+        record, frontend = handle.record, get_frontend(handle.record)
         listing = list_cluster_instances(record, context.provider, strict=True)
         present = plan_start(record, listing).present
         if frontend is None or frontend.name not in present:
@@ -293,15 +306,15 @@ class Mirror:
         context.provider.prepare(record, self._store.key_pair(record))  # admits this computer's address
         if record.paused or present[frontend.name].state is not InstanceState.RUNNING:
             self._wake(link, listing)
-        elif self._reconnect(link, self._store.load(cluster.name), _FIREWALL_DELAY):
-            self._rebase(self._store.load(cluster.name))
+        elif self._reconnect(link, self._store.load(handle.name), _FIREWALL_DELAY):
+            self._rebase(self._store.load(handle.name))
             self.catch_up()
 
     def _repair(self, link: Link, mirror: ClusterRecord) -> None:
         """Reinstall the software that serves the frontend's record, which is more recent than the mirror."""
         from elasticluster.cluster._managed.maintenance import reinstall
 
-        self._cluster.listener(Warned(f"Reinstalling on {mirror.stored_on}, because {link.reason}."))
+        self._handle.listener(Warned(f"Reinstalling on {mirror.stored_on}, because {link.reason}."))
         reinstall(mirror, self._store)
         link.connect(mirror)
 
@@ -312,12 +325,12 @@ class Mirror:
                 self._repair(link, located)
             return link.obstacle is not Obstacle.UNREACHABLE
 
-        context = self._cluster._context()
+        context = self._handle.context()
         return wait_until(connect, timeout=timeout, interval=context.polling_interval, clock=context.clock)
 
     def _check_promotion(self, listing: Sequence[Instance]) -> None:
-        cluster, provider = self._cluster, self._cluster._context().provider
-        record, name = cluster.record, cluster.name
+        handle, provider = self._handle, self._handle.context().provider
+        record, name = handle.record, handle.name
         if not (
             any(instance.state is not InstanceState.TERMINATED for instance in listing)
             or provider.list_resources(record.uuid)
@@ -327,7 +340,7 @@ class Mirror:
                 f"Nothing is left of cluster '{name}' on the cloud: it has been stopped.",
                 hint=f"To delete this computer's record of it: {CommandLine('stop', name)}",
             )
-        if record.owner != cluster.repository.owner:
+        if record.owner != handle.repository.owner:
             raise ClusterError(
                 f"The frontend of cluster '{name}' is gone, and with it the cluster's record.",
                 hint=f"Only its owner, {record.owner}, can start it again. "
@@ -336,9 +349,9 @@ class Mirror:
 
     def _promote(self, link: Link, listing: Sequence[Instance]) -> None:
         self._check_promotion(listing)
-        cluster, context = self._cluster, self._cluster._context()
-        record = cluster.record
-        cluster.listener(
+        handle, context = self._handle, self._handle.context()
+        record = handle.record
+        handle.listener(
             Warned(
                 "The frontend's instance is gone. Continuing from this computer's copy of the record, "
                 "which lacks any scaling and spending since it was last updated."
@@ -347,52 +360,53 @@ class Mirror:
         promoted = as_authoritative(reconcile(as_incomplete(record), context, listing, adopt=True))
         autoscaler = promoted.autoscaler and replace(promoted.autoscaler, node="", version="")
         link.forget()
-        cluster._adopt(replace(promoted, autoscaler=autoscaler))  # saved once the preflight has passed
+        handle.adopt(replace(promoted, autoscaler=autoscaler))  # saved once the preflight has passed
 
     def _wake(self, link: Link, listing: Sequence[Instance]) -> None:
         """Start the frontend and its gateway, and continue from its record."""
-        cluster = self._cluster
-        mirror = self._store.load(cluster.name)
-        self._woken = wake = Wake(mirror, cluster._context(), listing)
-        cluster.listener(Notice(f"Starting {' and '.join(wake.names)} to read the cluster's record …"))
+        handle = self._handle
+        mirror = self._store.load(handle.name)
+        self._woken = wake = Wake(mirror, handle.context(), listing)
+        handle.listener(Notice(f"Starting {' and '.join(wake.names)} to read the cluster's record …"))
         wake.start()
         if not self._reconnect(link, mirror, mirror.start_timeout):
             raise link.build_error(mirror)
-        self._store.save(located := self._locate(self._store.load(cluster.name)))
+        self._store.save(located := self._locate(self._store.load(handle.name)))
         self.catch_up(jobs=True)
         record = wake.merge(located, is_current=not link.obstacle)
         if link.obstacle:  # it may be taken over
             self._store.save(located := record)
         self._rebase(record)
-        cluster._stored = located
+        handle.stored = located
         if not link.obstacle:
             self._run_preflight()
 
     def _run_preflight(self) -> None:
-        record, context = self._cluster.record, self._cluster._context()
+        record, context = self._handle.record, self._handle.context()
         check_start(record, replace(context, tell=ignore), self._store.key_pair(record))
 
     def _rebase(self, stored: ClusterRecord) -> None:
         """Give the cluster object a new stored state, keeping its unsaved settings and nodes."""
-        cluster = self._cluster
-        record, before = cluster.record, cluster._stored or cluster.record
+        handle = self._handle
+        record, before = handle.record, handle.stored or handle.record
         added = [node for node in record.nodes if not (before.node(node.name) or stored.node(node.name))]
         state = {name: getattr(stored, name) for name in exchange.STATE}
         state["nodes"] = (*stored.nodes, *added)
         if record.min_nodes != before.min_nodes:
             del state["min_nodes"]
         record = replace(record, **state)
-        cluster._adopt(record if stored.stored_on else as_authoritative(record))._stored = stored
+        handle.adopt(record if stored.stored_on else as_authoritative(record))
+        handle.stored = stored
 
     def _load(self) -> ClusterRecord | None:
         """Return the stored record if it is this cluster's mirror."""
-        record = self._cluster._load()
-        return record if record and record.uuid == self._cluster.uuid and record.stored_on else None
+        record = self._handle.read()
+        return record if record and record.uuid == self._handle.uuid and record.stored_on else None
 
     def _locate(self, mirror: ClusterRecord) -> ClusterRecord:
         """Return the mirror with the current addresses of the running nodes that are not elastic."""
         try:
-            listing = list_cluster_instances(mirror, self._cluster._context().provider)
+            listing = list_cluster_instances(mirror, self._handle.context().provider)
         except ElastiClusterError:
             return mirror
         running = {item.id: item for item in listing if item.state is InstanceState.RUNNING}
@@ -423,21 +437,18 @@ class Mirror:
                 self.remote = remote
             except (RefusedError, exchange.RejectedError) as error:
                 raise StateError(f"its record is unusable: {error.message}") from error
-            copy_history(session, self._cluster.history, jobs=jobs)
+            copy_history(session, self._handle.history, jobs=jobs)
 
     def _replace(self, mirror: ClusterRecord, updated: ClusterRecord) -> None:
         """Store a newer mirror, unless a command that has locked the cluster keeps it current."""
-        lock = self._cluster._thread_lock
-        if updated != mirror and lock.acquire(blocking=False):
-            try:
+        with lock_threads(self._handle.repository, mirror.name, blocking=False) as acquired:
+            if acquired and updated != mirror:
                 with contextlib.suppress(ClusterLocked), self._store.lock(mirror.name):
                     if self._load() == mirror:
                         self._store.save(updated)
-            finally:
-                lock.release()
 
     def _describe_age(self, reason: str) -> str:
-        mirror, progress = self._load(), read_progress(self._cluster.history)
+        mirror, progress = self._load(), read_progress(self._handle.history)
         frontend, copied = get_frontend(mirror) if mirror else None, progress.time
         if frontend is None or (frontend.state is NodeState.PAUSED and progress.final):
             return ""

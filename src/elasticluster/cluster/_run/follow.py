@@ -13,6 +13,7 @@ from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
 from elasticluster.cluster._run.replies import FollowOn, Job, Progress, State, Summary
@@ -212,7 +213,7 @@ class Follower:
     def _require_working_service(self) -> None:
         """Stop waiting for a managed autoscaler that will not recover. The job stays in the queue."""
         cluster = self._remote.cluster
-        service = read_service_status(cluster)
+        service = read_service_status(Handle.of(cluster))
         if service and service.state is ServiceState.FAILING and (service.expires_in or 1) > 0:
             self._report_once(f"Still waiting for workers: {service.fault}")
         elif service and service.fault:

@@ -8,8 +8,8 @@ import threading
 from collections.abc import Iterator
 from dataclasses import replace
 
-from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._workflows.lock import BRIEF_WAIT, lock_cluster
+from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.cluster._mirror.link import BRIEF_WAIT
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked, ClusterNotFound, ElastiClusterError, StateError
 from elasticluster.model import ClusterRecord, RunRecord
@@ -39,23 +39,23 @@ def find_run(store: ClusterStore, name: str) -> tuple[str, str]:
     return (clusters[name], name) if name in clusters else (name, "")
 
 
-def store_run(cluster: Cluster, run: RunRecord, *, delete: bool = False) -> None:
-    with lock_cluster(cluster):
-        others = [other for other in list_runs(cluster.record) if other.name != run.name]
-        cluster._store.save(replace(cluster.record, runs=(*others,) if delete else (*others, run)))
-        cluster.reload()
+def store_run(handle: Handle, run: RunRecord, *, delete: bool = False) -> None:
+    with handle.lock(Wait.ANYONE, IfChanged.RELOAD):
+        others = [other for other in list_runs(handle.record) if other.name != run.name]
+        handle.store.save(replace(handle.record, runs=(*others,) if delete else (*others, run)))
+        handle.reload()
 
 
 @contextlib.contextmanager
-def lock_run(cluster: Cluster, name: str) -> Iterator[None]:
+def lock_run(handle: Handle, name: str) -> Iterator[None]:
     """Exclude other clients of a run; raise :class:`ClusterLocked` if it has one."""
-    key = name_run_lock(cluster.record, name)
+    key = name_run_lock(handle.record, name)
     with contextlib.ExitStack() as stack:
         with _guard:
             if key in _attached:
                 raise ClusterLocked(f"Run `{name}` is already attached to this process.")
             try:
-                stack.enter_context(lock_client(cluster.repository.store, key, BRIEF_WAIT))
+                stack.enter_context(lock_client(handle.repository.store, key, BRIEF_WAIT))
             except ClusterLocked as error:
                 raise ClusterLocked(
                     f"Run `{name}` is already attached to {error.holder}.",

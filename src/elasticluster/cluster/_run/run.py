@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from elasticluster._util.hints import CommandLine
+from elasticluster._util.replies import flatten
 from elasticluster.cluster import _managed
 from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cleanup import (
@@ -26,6 +27,7 @@ from elasticluster.cluster._cleanup import (
 from elasticluster.cluster._cleanup import keep as keep_cluster
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.follow import Follower, Writer
@@ -37,12 +39,11 @@ from elasticluster.cluster._run.inputs import (
     resolve_uploads,
 )
 from elasticluster.cluster._run.record import list_runs, lock_run, store_run
-from elasticluster.cluster._run.remote import Remote, flatten
+from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
 from elasticluster.cluster._run.workers import WorkerLostError, WorkerWatch
 from elasticluster.cluster._workflows.base import Plan
 from elasticluster.cluster._workflows.hosts import HostChanges
-from elasticluster.cluster._workflows.lock import lock_cluster
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import format_stop_hint
@@ -147,7 +148,7 @@ class Run:
         uploads = resolve_uploads(upload)
         if not shutil.which("ssh"):
             raise UnsupportedError("Cannot find `ssh`.", hint="Install the OpenSSH client.")
-        is_new = Start(cluster).created
+        is_new = Handle.of(cluster).stored is None
         name = cluster.name if is_new else generate_name(cluster.name)
         record = RunRecord(
             name=name,
@@ -200,6 +201,10 @@ class Run:
         self._remote.cluster = cluster
 
     @property
+    def _handle(self) -> Handle:
+        return Handle.of(self.cluster)
+
+    @property
     def name(self) -> str:
         """The name to attach to."""
         return self._record.name
@@ -207,13 +212,14 @@ class Run:
     def __enter__(self) -> Self:
         if not self._depth:
             with contextlib.ExitStack() as stack:
-                stack.enter_context(lock_run(self.cluster, self.name))
+                stack.enter_context(lock_run(self._handle, self.name))
                 if self._stored and not self._finished:  # another client may have advanced it
                     self.cluster.reload()
                     options = self._record
-                    self._record = self.attach(
+                    current: Run = self.attach(
                         self.cluster, self.name, results=options.results, keep=options.keep
-                    )._record
+                    )
+                    self._record = current._record
                     self._connected = False
                     if self._record not in list_runs(self.cluster.record):
                         self._save()
@@ -230,7 +236,7 @@ class Run:
         """Check a new cluster's configuration, and return how it would change existing hosts."""
         if self._stored or not self._record.owns_cluster:
             return HostChanges()
-        self._plan = self._plan or Start(self.cluster).plan()
+        self._plan = self._plan or Start(self._handle).plan()
         return self._plan.hosts
 
     def start(self) -> None:
@@ -335,8 +341,8 @@ class Run:
         cluster = self.cluster
         try:
             if self._stored:
-                with lock_cluster(cluster):
-                    report = self._bring_up(Plan(draft=Draft(cluster)))
+                with self._handle.lock(Wait.ANYONE, IfChanged.RELOAD):
+                    report = self._bring_up(Plan(draft=Draft(self._handle)))
             else:
                 report = self._create_cluster()
         except ElastiClusterError:
@@ -351,9 +357,9 @@ class Run:
 
     def _create_cluster(self) -> Report:
         """Start a new cluster, whose first record already includes this run and an idle limit."""
-        plan = self._plan or Start(self.cluster).plan()
+        plan = self._plan or Start(self._handle).plan()
         record = replace(plan.draft.record, runs=(self._record,))
-        if can_pause(self.cluster):
+        if can_pause(self._handle):
             record = _with_idle_limit(record)
         elif not isinstance(self.cluster.cloud_provider, HostProvider):
             self._warn("This cluster cannot pause when idle, so it is billed until it is destroyed.")
@@ -364,7 +370,7 @@ class Run:
             self._stored = self._is_pending()
 
     def _bring_up(self, plan: Plan) -> Report:
-        workflow = Start(self.cluster, apply_edits=False)
+        workflow = Start(self._handle, apply_edits=False)
         try:
             return workflow.apply(plan)
         finally:
@@ -388,7 +394,7 @@ class Run:
         cluster = self.cluster
         if self._connected:
             return
-        with lock_cluster(cluster):
+        with self._handle.lock(Wait.ANYONE, IfChanged.RELOAD):
             if any(run.phase == "stop" for run in list_runs(cluster.record)):
                 raise ClusterError(f"Cluster `{cluster.name}` is being destroyed by the run that created it.")
             cluster.update()
@@ -397,7 +403,7 @@ class Run:
             if self._record.owns_cluster and (record.paused or not is_up or not record.ready):
                 self._tell(f"Resuming cluster `{cluster.name}` …")
                 if error := self._bring_up(
-                    Plan(draft=Draft(cluster))
+                    Plan(draft=Draft(self._handle))
                 ).error:  # fetching needs only the master
                     self._warn(error)
             elif not is_up:
@@ -416,10 +422,10 @@ class Run:
 
     def _revive_autoscaler(self) -> None:
         """Restart a managed autoscaler that has died. Fetching finished results does not depend on it."""
-        service = read_service_status(self.cluster)
+        service = read_service_status(self._handle)
         if service and service.state is ServiceState.STOPPED:
             try:
-                _managed.reconcile(self.cluster)
+                _managed.reconcile(self._handle)
             except ElastiClusterError as error:
                 self._warn(f"Could not restart the autoscaler: {error.message}")
 
@@ -443,7 +449,7 @@ class Run:
                 fetched = self._fetch()
             self._save(phase="clean", **asdict(outcome), fetched=fetched)
         record = self._record
-        self.cluster._block.missed_results |= bool(record.warnings)
+        self._handle.block.missed_results |= bool(record.warnings)
         for warning in () if self._finished else record.warnings:
             self._warn(warning)
         self._clean_up()
@@ -505,7 +511,7 @@ class Run:
                 others = self._delete_directory()
             self._release(_count_jobs(others))
         if self._record.phase == "stop" and not self._finished:
-            with contextlib.suppress(ClusterNotFound), lock_cluster(cluster):
+            with contextlib.suppress(ClusterNotFound), self._handle.lock(Wait.ANYONE, IfChanged.RELOAD):
                 cluster.stop()
             self._finished = True
             outcome = "stopped" if cluster.record.uses_existing_hosts else "destroyed"
@@ -519,16 +525,16 @@ class Run:
         """
         cluster, record = self.cluster, self._record
         ends = record.owns_cluster and not record.keep
-        with lock_cluster(cluster):
+        with self._handle.lock(Wait.ANYONE, IfChanged.RELOAD):
             results = "you may want to check the jobs and their files" if record.warnings else ""
             losses = self._find_losses(jobs, results, ends=ends, is_unused=is_unused)
             if ends and not losses:
                 self._save(phase="stop")
                 return
-            lines = self._keep(losses) if ends else guard_against_limits(cluster, losses)
+            lines = self._keep(losses) if ends else guard_against_limits(self._handle, losses)
             if ends and (losses.uploads or not losses.jobs.is_known):
                 raise ClusterError(" ".join(lines))
-            store_run(cluster, record, delete=True)
+            store_run(self._handle, record, delete=True)
         self._finished = True
         self._refusals = [f"{name}: {uploads}" for name, uploads in losses.uploads.items()]
         for line in filter(None, [*(() if ends else self._refusals), " ".join(lines)]):
@@ -552,18 +558,18 @@ class Run:
         if is_unused:
             return Losses(jobs=jobs)
         if ends and not jobs.description:
-            jobs = find_running_jobs(cluster)
+            jobs = find_running_jobs(self._handle)
         outside = self._outside if self._outside is not None else [""] * bool(results)  # after attaching
         paths = [
             *paths,
             *filter(None, outside),
             *(list_scratch_mounts(cluster.record) if "" in outside else ()),
         ]
-        return find_losses(cluster, jobs, results=results, paths=paths, wait=ends)
+        return find_losses(self._handle, jobs, results=results, paths=paths, wait=ends)
 
     def _keep(self, losses: Losses) -> list[str]:
         self._connected = False  # it may be paused
-        details = keep_cluster(self.cluster, losses)
+        details = keep_cluster(self._handle, losses)
         return [f"Cluster `{self.cluster.name}` was not destroyed, because {losses}.", *details]
 
     @contextlib.contextmanager
@@ -578,13 +584,13 @@ class Run:
         """Keep the results of a run that cannot finish. Its own cluster is paused if that loses nothing."""
         cluster, self._fetching = self.cluster, False
         try:
-            with lock_cluster(cluster):
+            with self._handle.lock(Wait.ANYONE, IfChanged.RELOAD):
                 if is_paused(cluster.record):
                     return
                 ends = self._record.owns_cluster
                 jobs, directories = self._query_jobs(keep=True) if ends else (Jobs(), [])
                 losses = self._find_losses(jobs, "the run has not finished", ends=ends, paths=directories)
-                if lines := self._keep(losses) if ends else guard_against_limits(cluster, losses):
+                if lines := self._keep(losses) if ends else guard_against_limits(self._handle, losses):
                     self._warn(" ".join(lines))
         except ElastiClusterError as error:
             self._warn(f"Could not protect the results on the cluster: {error.message}")
@@ -631,10 +637,10 @@ class Run:
 
     def _save(self, **changes: Any) -> None:
         self._record = replace(self._record, **changes)
-        store_run(self.cluster, self._record)
+        store_run(self._handle, self._record)
 
     def _log(self, text: str, level: str = "info") -> None:
-        Recorder(self.cluster).record("command", f"run {self.name}: {text}", level=level)
+        Recorder(self._handle).record("command", f"run {self.name}: {text}", level=level)
 
     def _tell(self, text: str) -> None:
         self.cluster.listener(Notice(text))

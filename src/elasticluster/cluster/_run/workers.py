@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 
 from elasticluster._util.hints import suggest_start
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.live import find_dead_nodes
@@ -40,7 +41,7 @@ class WorkerWatch:
         if now < self._next_check or len(fixed) <= 1 or record.uses_existing_hosts:
             return
         self._next_check = now + _INTERVAL
-        dead = find_dead_nodes(record, cluster._context()).intersection(node.name for node in fixed)
+        dead = find_dead_nodes(record, Handle.of(cluster).context()).intersection(node.name for node in fixed)
         problem = f"The instances of these nodes are gone or stopped: {format_names(sorted(dead))}."
         hint = f"To replace them and requeue their jobs: {suggest_start(record.template, record.name)}"
         if dead - self._dead:

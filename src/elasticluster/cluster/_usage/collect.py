@@ -28,7 +28,7 @@ from elasticluster.naming import printable
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._stored import StoredCluster
+    from elasticluster.cluster._handle import Handle
 
 T = TypeVar("T")
 
@@ -147,23 +147,23 @@ class Collector:
             self._context.tell(Warned(f"Could not save the {subject}: {describe_error(error)}"))
 
 
-def checkpoint(cluster: StoredCluster) -> None:
+def checkpoint(handle: Handle) -> None:
     """Save the totals after an operation, in case the record is lost or a failed start has deleted it."""
     try:
-        if cluster.record.ledger.uptime:
-            history, now = cluster.history, cluster._context().wall_time()
+        if handle.record.ledger.uptime:
+            history, now = handle.history, handle.context().wall_time()
             final = history.stopped
-            store_totals(history, compute_totals(cluster.record, now, load_totals(history), final=final))
+            store_totals(history, compute_totals(handle.record, now, load_totals(history), final=final))
     except Exception:  # it must not change the operation's outcome
-        log.debug("Cannot save the usage of cluster '%s'", cluster.name, exc_info=True)
+        log.debug("Cannot save the usage of cluster '%s'", handle.name, exc_info=True)
 
 
-def save_usage(cluster: StoredCluster) -> None:
+def save_usage(handle: Handle) -> None:
     """Save the totals and jobs of an unattended cluster, without querying the cloud or raising an error."""
-    if not cluster.record.paused:
-        checkpoint(cluster)
+    if not handle.record.paused:
+        checkpoint(handle)
         with contextlib.suppress(ElastiClusterError):
-            Collector(cluster.history, cluster.record, cluster._context()).collect_jobs(STOP_TIMEOUT)
+            Collector(handle.history, handle.record, handle.context()).collect_jobs(STOP_TIMEOUT)
 
 
 def call_with_timeout(function: Callable[[], T], seconds: float, node: str = "") -> T:

@@ -22,7 +22,7 @@ from elasticluster.model import ClusterRecord
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._stored import StoredCluster
+    from elasticluster.cluster._handle import Handle
 
 CLOUD_TIMEOUT = 20  # seconds
 JOBS_TIMEOUT = 120
@@ -79,16 +79,16 @@ class Usage:
     missing: tuple[str, ...]
 
 
-def read_usage(cluster: StoredCluster) -> Usage:
+def read_usage(handle: Handle) -> Usage:
     """Query a cluster's cloud and batch systems without locking it, and save the result in its history."""
-    history = cluster.history
+    history = handle.history
     if history.stopped:
         return summarize_stopped(history)
-    stale = cluster._pull(jobs=True)
-    record = cluster._store.load(cluster.name)  # an autoscaler changes it at any time
+    stale = handle.mirror.refresh(jobs=True)
+    record = handle.store.load(handle.name)  # an autoscaler changes it at any time
     record = as_incomplete(record) if stale else record
     try:
-        context = cluster._context()
+        context = handle.context()
     except ElastiClusterError as error:
         return summarize_stored(history, record, error)
     collector, missing = Collector(history, record, context), [f"Recent scaling: {stale}"] if stale else []

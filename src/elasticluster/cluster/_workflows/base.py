@@ -13,7 +13,7 @@ from typing import Generic, TypeVar
 
 from elasticluster.cluster import _managed
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
 from elasticluster.cluster._workflows.hosts import HostChanges
@@ -71,21 +71,21 @@ class Workflow(ABC, Generic[_PlanT]):
     scope: Scope
 
     def __init__(
-        self, cluster: ClusterOperations, options: StartOptions | None = None, *, apply_edits: bool = True
+        self, handle: Handle, options: StartOptions | None = None, *, apply_edits: bool = True
     ) -> None:
-        self.cluster = cluster
+        self.handle = handle
         self.options = options or StartOptions()
         self.log_path: Path | None = None
-        self._applies_edits = apply_edits and not cluster._supplied
+        self._applies_edits = apply_edits and not handle.providers.supplied
 
     @cached_property
     def edits(self) -> Edits:
         """The cluster's differences from its template."""
-        return plan_edits(self.cluster, self._template_source, self.scope, full_setup=self._is_full_setup)
+        return plan_edits(self.handle, self._template_source, self.scope, full_setup=self._is_full_setup)
 
     @property
     def _template_source(self) -> TemplateSource | None:
-        return self.cluster._creator if self._applies_edits and self.cluster._stored else None
+        return self.handle.creator if self._applies_edits and self.handle.stored else None
 
     @property
     def stops_on_failure(self) -> bool:
@@ -113,12 +113,12 @@ class Workflow(ABC, Generic[_PlanT]):
     @contextlib.contextmanager
     def _approved_plan(self, *, change_hosts: bool) -> Iterator[_PlanT]:
         """Yield the plan to a caller that cannot prompt, keeping the cluster locked until it is applied."""
-        with self.cluster._locked() if self.cluster._stored else contextlib.nullcontext():
+        with self.handle.lock() if self.handle.stored else contextlib.nullcontext():
             edits = self.report_edits()
             if edits.skipped:
                 self._warn(edits.format())
             elif edits.applied:
-                self.cluster.listener(Notice(edits.format()))
+                self.handle.listener(Notice(edits.format()))
             plan = self.plan()
             if plan.hosts and not change_hosts:
                 raise ConfirmationRefused(
@@ -128,28 +128,28 @@ class Workflow(ABC, Generic[_PlanT]):
             yield plan
 
     def _warn(self, text: str) -> None:
-        if self.cluster.listener is ignore:
+        if self.handle.listener is ignore:
             log.warning("%s", text)
         else:
-            self.cluster.listener(Warned(text))
+            self.handle.listener(Warned(text))
 
     def _check_locally(self, draft: Draft) -> None:
         """Run the same checks as ``config check``, and validate the extra Ansible arguments."""
         from elasticluster.setup.arguments import check_arguments, require_usable_mode
 
-        record, options, creator = draft.record, self.options, self.cluster._creator
-        if creator and not self.cluster._supplied:
+        record, options, creator = draft.record, self.options, self.handle.creator
+        if creator and not self.handle.providers.supplied:
             creator.check(record, configure=options.configure)
         if record.setup.type == "ansible" and (problem := check_arguments(options.extra_args)):
             raise UsageError(f"Invalid arguments after `--`: {problem}.")
         if options.configure:
             require_usable_mode(record.setup, options.extra_args)
         if options.configure and not self.scope.resizes:
-            _managed.check(self.cluster, draft)
+            _managed.check(self.handle, draft)
 
     def _check_agent(self) -> None:
         """Raise KeyAgentError, which has its own exit code. `start` lists it as a configuration error."""
-        login = self.cluster.record.login
+        login = self.handle.record.login
         try:
             if login.names_key:
                 check_login(login)
@@ -160,15 +160,15 @@ class Workflow(ABC, Generic[_PlanT]):
 
     def _logged(self, action: Callable[[], Report]) -> Report:
         """Call `action`, writing its progress and result to the cluster's log."""
-        cluster, listener = self.cluster, self.cluster.listener
-        setup_log = SetupLog(cluster._store, cluster.name)
+        handle, listener = self.handle, self.handle.listener
+        setup_log = SetupLog(handle.store, handle.name)
 
         def listen(event: Event) -> None:
             setup_log.listen(event)
             listener(event)
 
         try:
-            cluster.listener = listen
+            handle.listener = listen
             report = action()
             setup_log.write_report(report)
         except BaseException as error:
@@ -178,7 +178,7 @@ class Workflow(ABC, Generic[_PlanT]):
                 error.add_note(f"Full log: {self.log_path}")
             raise
         finally:
-            cluster.listener = listener
+            handle.listener = listener
         self.log_path = setup_log.close()
         return report
 

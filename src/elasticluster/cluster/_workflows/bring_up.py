@@ -5,7 +5,7 @@ from __future__ import annotations
 from abc import abstractmethod
 from dataclasses import replace
 
-from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edits import Scope
 from elasticluster.cluster._workflows.hosts import HostChanges, find_further_changes
@@ -49,14 +49,14 @@ class Resume(BringUp):
 
     def __init__(
         self,
-        cluster: ClusterOperations,
+        handle: Handle,
         options: StartOptions | None = None,
         *,
         lifetime: str | float | None = None,
     ) -> None:
-        super().__init__(cluster, options)
+        super().__init__(handle, options)
         self._lifetime = None if lifetime is None else parse_lifetime(lifetime)
-        reject_pause(cluster.record)
+        reject_pause(handle.record)
 
     def plan(self, *, dry_run: bool = False) -> Plan:
         draft = self.edits.draft
@@ -65,7 +65,9 @@ class Resume(BringUp):
         return Plan(draft=draft, instances=draft.dry_run(self.edits.specs) if dry_run else StartPlan())
 
     def _bring_up(self) -> Report:
-        return self.cluster.bring_up(replace(self.options, specs=self.edits.specs, lifetime=self._lifetime))
+        return self.handle.cluster.bring_up(
+            replace(self.options, specs=self.edits.specs, lifetime=self._lifetime)
+        )
 
 
 class Setup(BringUp):
@@ -77,7 +79,7 @@ class Setup(BringUp):
         draft = self.edits.draft
         self._check_agent()
         self._check_locally(draft)
-        return Plan(draft=draft, hosts=HostChanges(further=find_further_changes(self.cluster, draft)))
+        return Plan(draft=draft, hosts=HostChanges(further=find_further_changes(self.handle, draft)))
 
     def _bring_up(self) -> Report:
-        return self.cluster.configure(self.options)
+        return self.handle.cluster.configure(self.options)

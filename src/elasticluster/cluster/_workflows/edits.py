@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._mirror.installed import keep_installed
-from elasticluster.cluster._stored import StoredCluster
 from elasticluster.config import clouds
 from elasticluster.config.differences import (
     VOLUMES,
@@ -60,7 +60,7 @@ class Edits:
 
 
 def plan_edits(
-    cluster: StoredCluster, creator: TemplateSource | None, scope: Scope, *, full_setup: bool = True
+    handle: Handle, creator: TemplateSource | None, scope: Scope, *, full_setup: bool = True
 ) -> Edits:
     """Compare a cluster with its template, without changing either.
 
@@ -71,14 +71,14 @@ def plan_edits(
         ConfigurationError: the template is invalid.
         ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
     """
-    record = cluster.record
+    record = handle.record
     if creator is None or record.template not in creator.configuration.template_names():
-        return Edits(draft=Draft(cluster))
+        return Edits(draft=Draft(handle))
     template = _keep_idle_limit(record, creator.load_template(record.template))
     clouds.reject_cloud_change(record, template.cloud)
     merged = merge_template(record, template)
     kept = merged if full_setup and not scope.resizes else _defer_edits(merged, record, scope)
-    draft = Draft(cluster, kept, template.cloud)
+    draft = Draft(handle, kept, template.cloud)
     secrets = {*clouds.secret_names(template.cloud), *creator.configuration.secret_names(template.name)}
     found = differences(record, template, secrets)
     found += (*_find_autoscaler_edit(found, record, template),)
@@ -99,10 +99,10 @@ def plan_edits(
     return _track_pending(edits)
 
 
-def draft_from_template(cluster: StoredCluster, template: Template) -> Draft:
+def draft_from_template(handle: Handle, template: Template) -> Draft:
     """Return the cluster with its template's providers and the settings that can change while it runs."""
-    clouds.reject_cloud_change(cluster.record, template.cloud)
-    return Draft(cluster, merge_template(cluster.record, template), template.cloud)
+    clouds.reject_cloud_change(handle.record, template.cloud)
+    return Draft(handle, merge_template(handle.record, template), template.cloud)
 
 
 def _defer_edits(merged: ClusterRecord, stored: ClusterRecord, scope: Scope) -> ClusterRecord:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._stored import StoredCluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.engine.hosts.footprint import Footprint, FootprintSource, HostPlan, HostProvider
 from elasticluster.naming import printable
 
@@ -58,17 +58,17 @@ def claims_hosts(draft: Draft) -> bool:
 
 
 def find_further_changes(
-    cluster: StoredCluster, draft: Draft, *, check: bool = True
+    handle: Handle, draft: Draft, *, check: bool = True
 ) -> dict[tuple[str, ...], list[str]]:
     """Return the claimed hosts that `draft` changes more than the stored record does, grouped by change.
 
     Raises:
         CloudProviderError: `check` is set, and the edits conflict with a host's files or accounts.
     """
-    record, stored = draft.record, cluster._stored
+    record, stored = draft.record, handle.stored
     if not (stored and record.uses_existing_hosts):
         return {}
-    before = _list_footprints(Draft(cluster, stored))
+    before = _list_footprints(Draft(handle, stored))
     edited = {name: item for name, item in _list_footprints(draft).items() if item != before.get(name)}
     if check and isinstance(provider := draft.cloud_provider, HostProvider):
         provider.check_claimed_hosts(record, edited)
@@ -82,5 +82,5 @@ def find_further_changes(
 
 
 def _list_footprints(draft: Draft) -> Mapping[str, Footprint]:
-    setup = draft._load_setup()
+    setup = draft.load_setup()
     return setup.list_footprints(draft.record) if isinstance(setup, FootprintSource) else {}

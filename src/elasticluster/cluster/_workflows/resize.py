@@ -10,7 +10,7 @@ from typing import Self
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._operations import ClusterOperations
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
@@ -25,6 +25,7 @@ from elasticluster.engine.scaling.kinds import check_bounds, count_nodes, list_f
 from elasticluster.engine.start import read_start_plan
 from elasticluster.exceptions import ClusterError, ElastiClusterError, QuotaError, SetupProviderError
 from elasticluster.model import (
+    ClusterRecord,
     InstanceState,
     Layer,
     NodeRecord,
@@ -55,14 +56,14 @@ class ResizeRequest:
     force: bool = False
     discard_data: bool = False
 
-    def with_sizes(self, cluster: ClusterOperations, counts: Mapping[str, int]) -> Self:
+    def with_sizes(self, handle: Handle, counts: Mapping[str, int]) -> Self:
         """Return a request that replaces the named nodes, and ends with `counts` nodes of the given kinds."""
-        counts, current = check_node_counts(counts), count_nodes(cluster.record)
+        counts, current = check_node_counts(counts), count_nodes(handle.record)
         # Reject unknown kinds, even if their count is 0.
         select_new_specs(
-            cluster._creator, cluster.record, [k for k in counts if k not in cluster.nodes], self.template
+            handle.creator, handle.record, [k for k in counts if k not in handle.nodes], self.template
         )
-        named = [cluster.get_node_by_name(name).record for name in self.names]
+        named = [handle.cluster.get_node_by_name(name).record for name in self.names]
         change = Counter(node.kind for node in named if node.staying)
         for kind, count in counts.items():
             change[kind] += count - current[kind]
@@ -111,10 +112,8 @@ class Resize(Workflow[ResizePlan]):
         removed: the names of the nodes that it has removed so far.
     """
 
-    def __init__(
-        self, cluster: ClusterOperations, request: ResizeRequest, options: StartOptions | None = None
-    ) -> None:
-        super().__init__(cluster, options)
+    def __init__(self, handle: Handle, request: ResizeRequest, options: StartOptions | None = None) -> None:
+        super().__init__(handle, options)
         self.request = request
         self.scope = Scope.NEW_NODES if request.add else Scope.NOTHING
         self.added: list[str] = []
@@ -126,20 +125,20 @@ class Resize(Workflow[ResizePlan]):
             verbosity=self.options.verbosity,
         )
         for name in request.names:
-            if cluster.record.node(name) is None:  # a node removed through the API may still be recorded
-                cluster.get_node_by_name(name)
+            if handle.record.node(name) is None:  # a node removed through the API may still be recorded
+                handle.cluster.get_node_by_name(name)
         if request.add:
-            reject_paused(cluster.record)
+            reject_paused(handle.record)
 
     @cached_property
     def edits(self) -> Edits:
         """The cluster's differences from its template. An invalid template does not prevent a removal."""
         try:
-            return plan_edits(self.cluster, self._template_source, self.scope)
+            return plan_edits(self.handle, self._template_source, self.scope)
         except ElastiClusterError:
             if self.request.add:
                 raise
-            return Edits(draft=Draft(self.cluster))
+            return Edits(draft=Draft(self.handle))
 
     def report_edits(self) -> EditReport:
         try:
@@ -147,13 +146,15 @@ class Resize(Workflow[ResizePlan]):
         except ElastiClusterError:
             if self.request.add:
                 raise
-            return EditReport(Edits(draft=Draft(self.cluster)), self.scope, full_setup=False)
+            return EditReport(Edits(draft=Draft(self.handle)), self.scope, full_setup=False)
 
     def plan(self, *, dry_run: bool = False) -> ResizePlan:
-        self.cluster._check_frontend()
+        if self.handle.settings.stored_on:
+            with self.handle.lock():
+                self.handle.mirror.check_resize()
         request = self.request
         draft = self.edits.draft if request.add else self._draft_for_removal()
-        specs = select_new_specs(self.cluster._creator, draft.record, request.add, request.template)
+        specs = select_new_specs(self.handle.creator, draft.record, request.add, request.template)
         leaving = dict.fromkeys(request.names, "") | self._select_nodes(draft)
         if request.add or request.remove:  # named nodes may go below the floor, which `start` restores
             check_bounds(draft.record, request.add, leaving)
@@ -170,9 +171,9 @@ class Resize(Workflow[ResizePlan]):
         """
         if not plan.drains or self.request.force:
             return plan
-        self.cluster.listener(Notice("Checking for running jobs …"))
+        self.handle.listener(Notice("Checking for running jobs …"))
         try:
-            with self.cluster._locked():
+            with self.handle.lock():
                 jobs = find_busy_nodes(plan.draft.record, plan.draft.context(quiet=True))
         except SetupProviderError as error:
             raise ClusterError(error.message, hint=error.hint) from error
@@ -210,13 +211,13 @@ class Resize(Workflow[ResizePlan]):
             result = self.apply(plan)
         report = result.report
         if report:
-            self.cluster.report = report
+            self.handle.report = report
         if result.error:
             raise result.error
         if report and report.verdict is Verdict.NOT_READY:
             raise build_not_ready_error(report, self.log_path)
         if report and (failed := [name for name in self.added if name in report.lost]):
-            problem = f"Some new nodes of cluster '{self.cluster.name}' are not usable: {', '.join(failed)}."
+            problem = f"Some new nodes of cluster '{self.handle.name}' are not usable: {', '.join(failed)}."
             raise build_not_ready_error(report, self.log_path, problem)
 
     def _draft_for_removal(self) -> Draft:
@@ -226,24 +227,24 @@ class Resize(Workflow[ResizePlan]):
         The stored groups are kept, because they show which nodes have jobs and data. Edits that need
         confirmation on existing hosts are left to `setup`.
         """
-        cluster, record, wanted = self.cluster, self.cluster.record, self.edits.draft.record
+        handle, record, wanted = self.handle, self.handle.record, self.edits.draft.record
         failed = any(node.failure and node.failure.layer is Layer.SETUP for node in record.nodes)
         if not (
             failed and record.setup != wanted.setup and record.setup.type == wanted.setup.type == "ansible"
         ):
-            return Draft(cluster)
+            return Draft(handle)
         try:
-            if find_further_changes(cluster, self.edits.draft, check=False):
-                return Draft(cluster)
+            if find_further_changes(handle, self.edits.draft, check=False):
+                return Draft(handle)
         except ElastiClusterError:
-            return Draft(cluster)
-        cluster.listener(
+            return Draft(handle)
+        handle.listener(
             Notice("The last setup failed, so removing nodes will apply and store the template's variables.")
         )
         args = {**record.setup.args, "environment_vars": wanted.setup.args.get("environment_vars", {})}
         setup = replace(record.setup, args=args)
         edited = replace(record, pending_edits=wanted.pending_edits, former_users=wanted.former_users)
-        return Draft(cluster, replace(edited, setup=setup))
+        return Draft(handle, replace(edited, setup=setup))
 
     def _select_nodes(self, draft: Draft) -> dict[str, str]:
         """Choose the nodes to remove besides the named ones, and return their running jobs by name."""
@@ -261,19 +262,19 @@ class Resize(Workflow[ResizePlan]):
 
     def _choose(self, draft: Draft, counts: Mapping[str, int]) -> dict[str, str]:
         record, context = draft.record, draft.context(quiet=True)
-        with self.cluster._locked():
+        with self.handle.lock():
             if self.options.configure:
-                self.cluster.listener(Notice("Checking for running jobs …"))
+                self.handle.listener(Notice("Checking for running jobs …"))
                 try:
                     return choose_nodes(record, context, counts)
                 except SetupProviderError as error:
                     if not self.request.force:
                         raise
-                    self.cluster.listener(Warned(f"{error.message} Assuming that all nodes are idle."))
+                    self.handle.listener(Warned(f"{error.message} Assuming that all nodes are idle."))
             return choose_nodes(record, context, counts, ask=False)
 
     def _plan_removal(self, draft: Draft, names: Collection[str], *, defer: bool = False) -> RemovalPlan:
-        with self.cluster._locked():
+        with self.handle.lock():
             context = draft.context(quiet=True)
             return plan_removal(draft.record, context, names, self._removal, defer_refusals=defer)
 
@@ -298,9 +299,9 @@ class Resize(Workflow[ResizePlan]):
         last = self._plan_removal(grown, rest, defer=True)
         plan = replace(plan, losses={**first.losses, **last.losses})
         if claims_hosts(grown):
-            self.cluster.listener(Notice("Inspecting the hosts …"))
+            self.handle.listener(Notice("Inspecting the hosts …"))
             instances = grown.dry_run(only=[node.name for node in new])
-            further = find_further_changes(self.cluster, plan.draft)
+            further = find_further_changes(self.handle, plan.draft)
             return replace(
                 plan, instances=instances, hosts=HostChanges(claimed=instances.hosts, further=further)
             )
@@ -315,36 +316,45 @@ class Resize(Workflow[ResizePlan]):
             if down := _find_down(plan):
                 if _frees_quota(plan.draft, down, [node.spec for node in new]):
                     return StartPlan()
-                remove = CommandLine("remove-node", self.cluster.name, *(node.name for node in down))
+                remove = CommandLine("remove-node", self.handle.name, *(node.name for node in down))
                 advice = f"To destroy the nodes that are down, and their files, first: {remove}"
                 error.hint = f"{error.hint}\n{advice}".strip()
             raise
 
     def _grow(self, plan: ResizePlan, down: Sequence[str]) -> Report:
-        cluster = self.cluster
+        handle = self.handle
         if down:
             self._shrink(down)
         additions = [(spec, self.request.add[kind]) for kind, spec in plan.specs.items()]
         if plan.hosts.claimed:
             additions = [(batch.spec, 1) for batch in plan.instances.create]  # exactly the confirmed hosts
-        self.added = [name for spec, count in additions for name in cluster.add_specified(spec, count)]
-        return self._logged(lambda: cluster.grow(self.added, self.options))
+        self.added = [name for spec, count in additions for name in handle.cluster.add_specified(spec, count)]
+        return self._logged(lambda: handle.cluster.grow(self.added, self.options))
 
     def _shrink(self, names: Sequence[str]) -> None:
         try:
-            self.cluster.shrink(names, self._removal)
+            self.handle.cluster.shrink(names, self._removal)
         finally:
-            record = self.cluster.record
+            record = self.handle.record
             self.removed += [name for name in names if record.node(name) is None]
 
     def _omit_removed(self, report: Report | None, leaving: Collection[str]) -> Report | None:
         """Return the report without the nodes that were removed after it was made."""
         if report is None:
             return None
-        record = self.cluster.record
+        record = self.handle.record
         lost = {name: why for name, why in report.lost.items() if name not in leaving or record.node(name)}
         ready = report.verdict is Verdict.PARTLY_READY and not lost
         return replace(report, lost=lost, verdict=Verdict.READY if ready else report.verdict)
+
+
+def reject_down_nodes(cluster: ClusterRecord, kinds: Collection[str]) -> None:
+    """Nodes that an earlier call left down count toward the size, so repeating it must fail again."""
+    down = [node for node in cluster.nodes if node.kind in kinds and node.state is NodeState.DOWN]
+    if lost := {node.name: node.failure for node in down if node.failure}:
+        report = Report(cluster=cluster, verdict=Verdict.PARTLY_READY, lost=lost)
+        problem = f"Some nodes of cluster '{cluster.name}' are not usable. Call resize(replace={[*lost]})."
+        raise build_not_ready_error(report, problem=problem)
 
 
 def _find_down(plan: ResizePlan) -> list[NodeRecord]:

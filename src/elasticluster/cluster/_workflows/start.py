@@ -15,18 +15,19 @@ A command takes the same steps one at a time::
     report = workflow.apply(plan)  # check `report.verdict`
 
 ``workflow.created`` is whether the cluster is new, and ``workflow.log_path`` is the setup log. To start a
-cluster object that you already have, use ``Start(cluster)``.
+cluster object that you already have, use ``Start(Handle.of(cluster))``.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Protocol, Self
+from typing import Protocol, Self, cast
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.base import Plan, StartOptions
 from elasticluster.cluster._workflows.bring_up import BringUp
 from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
@@ -51,14 +52,16 @@ class Start(BringUp):
         created: whether the cluster was not stored before this workflow.
     """
 
-    cluster: Cluster
-
     def __init__(
-        self, cluster: Cluster, options: StartOptions | None = None, *, apply_edits: bool = True
+        self, handle: Handle, options: StartOptions | None = None, *, apply_edits: bool = True
     ) -> None:
-        super().__init__(cluster, options, apply_edits=apply_edits)
-        self.created = cluster._stored is None
+        super().__init__(handle, options, apply_edits=apply_edits)
+        self.created = handle.stored is None
         self._counts: Mapping[str, int] = {}
+
+    @property
+    def cluster(self) -> Cluster:
+        return cast("Cluster", self.handle.cluster)
 
     @classmethod
     def from_template(
@@ -86,10 +89,10 @@ class Start(BringUp):
         except ClusterNotFound:
             cluster = None
         if cluster is None:
-            return cls(creator.create_cluster(template, name, counts=counts), options)
+            return cls(Handle.of(creator.create_cluster(template, name, counts=counts)), options)
         if cluster.template != template:
             raise build_template_conflict(name, template, cluster.template)
-        workflow = cls(cluster, options)
+        workflow = cls(Handle.of(cluster), options)
         workflow._counts = counts
         return workflow
 
@@ -101,12 +104,12 @@ class Start(BringUp):
         if not dry_run:
             self.cluster.listener(Notice("Inspecting the hosts …"))
         instances = draft.dry_run(self.edits.specs)
-        hosts = HostChanges(claimed=instances.hosts, further=find_further_changes(self.cluster, draft))
+        hosts = HostChanges(claimed=instances.hosts, further=find_further_changes(self.handle, draft))
         return Plan(draft=draft, hosts=hosts, instances=instances)
 
     def _override_counts(self, draft: Draft) -> Draft:
         elastic = override_floors(draft.record.elastic, self._counts)
-        current = self.cluster._counts
+        current = {kind: len(nodes) for kind, nodes in self.handle.nodes.items()}
         differing = [
             f"{current.get(kind, 0)} {kind}"
             for kind, count in self._counts.items()

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._mirror.client import HistoryLoss, Mirror
+from elasticluster.cluster._handle import Handle, Wait
+from elasticluster.cluster._mirror.client import HistoryLoss
 from elasticluster.cluster._usage.totals import load_totals
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import reject_pause
@@ -17,8 +17,9 @@ from elasticluster.engine.limits.ledger import Cost
 from elasticluster.engine.operation import reject_bake_cluster
 from elasticluster.engine.plan import StopPlan
 from elasticluster.engine.removal.checks import find_busy_nodes
-from elasticluster.engine.removal.losses import StopImpact
+from elasticluster.engine.removal.losses import StopImpact, read_stop_impact
 from elasticluster.engine.removal.unsaved import get_unsaved
+from elasticluster.engine.stop import read_stop_plan
 from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.exceptions import ClusterError, ElastiClusterError, StateError
 from elasticluster.model import NodeState
@@ -47,18 +48,20 @@ class Shutdown:
 class Stop:
     """Destroys a cluster, or releases its hosts."""
 
-    def __init__(self, cluster: Cluster, *, force: bool = False, wait: bool = False) -> None:
-        self.cluster, self._force, self._wait = cluster, force, wait
+    def __init__(self, handle: Handle, *, force: bool = False, wait: bool = False) -> None:
+        self.handle, self._force, self._wait = handle, force, wait
 
     def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
-        cluster = self.cluster
+        handle = self.handle
         if list_jobs:
-            _report_unsaved(cluster)
+            _report_unsaved(handle)
         return Shutdown(
-            instances=cluster.preview_stop() if dry_run else StopPlan(),
-            jobs=_find_jobs(cluster) if list_jobs else None,
-            impact=None if cluster.record.uses_existing_hosts else cluster.preview_losses(),
-            history_loss=Mirror(cluster).find_history_loss(),
+            instances=read_stop_plan(handle.record, handle.context()) if dry_run else StopPlan(),
+            jobs=_find_jobs(handle) if list_jobs else None,
+            impact=None
+            if handle.record.uses_existing_hosts
+            else read_stop_impact(handle.record, handle.context()),
+            history_loss=handle.mirror.find_history_loss(),
         )
 
     def apply(self) -> Cost:
@@ -67,10 +70,10 @@ class Stop:
         Returns:
             the final cost, as saved in the history if that is writable.
         """
-        cost = self.cluster.estimate_cost()
-        self.cluster.stop(force=self._force, wait=self._wait)
+        cost = self.handle.cluster.estimate_cost()
+        self.handle.cluster.stop(force=self._force, wait=self._wait)
         with contextlib.suppress(StateError):
-            if (totals := load_totals(self.cluster.history)) and totals.final:
+            if (totals := load_totals(self.handle.history)) and totals.final:
                 return replace(cost, spent=totals.cost, accuracy=totals.cost_accuracy)
         return cost
 
@@ -78,54 +81,54 @@ class Stop:
 class Pause:
     """Shuts down a cluster's instances and keeps their disks."""
 
-    def __init__(self, cluster: Cluster) -> None:
-        self.cluster = cluster
+    def __init__(self, handle: Handle) -> None:
+        self.handle = handle
 
     @property
     def ends_jobs(self) -> bool:
         """Whether any node may be running."""
-        return any(node.state is not NodeState.PAUSED for node in self.cluster.record.nodes)
+        return any(node.state is not NodeState.PAUSED for node in self.handle.record.nodes)
 
     def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
-        record = self.cluster.record
+        record = self.handle.record
         reject_bake_cluster(record)
         reject_pause(record)
         if dry_run and not any(node.requested for node in record.nodes):
             raise self._no_instances_error()
-        erased = [*describe_scratch_loss(record, self.cluster.cloud_provider)] if record.node_storage else []
+        erased = [*describe_scratch_loss(record, self.handle.cloud_provider)] if record.node_storage else []
         if erased and (list_jobs or dry_run):
-            _report_unsaved(self.cluster)
-        jobs = _find_jobs(self.cluster) if list_jobs and self.ends_jobs else None
+            _report_unsaved(self.handle)
+        jobs = _find_jobs(self.handle) if list_jobs and self.ends_jobs else None
         return Shutdown(jobs=jobs, erased=tuple(erased))
 
     def apply(self) -> None:
-        self.cluster.pause()
-        if not self.cluster.record.paused:
+        self.handle.cluster.pause()
+        if not self.handle.record.paused:
             raise self._no_instances_error()
 
     def _no_instances_error(self) -> ClusterError:
-        name = self.cluster.name
+        name = self.handle.name
         return ClusterError(
             f"Cluster '{name}' has no instances to pause.",
             hint=f"To start it again: {CommandLine('resume', name)}",
         )
 
 
-def _report_unsaved(cluster: Cluster) -> None:
+def _report_unsaved(handle: Handle) -> None:
     """Show the findings of the nodes' last check before the user confirms. The shutdown checks again."""
-    for node in cluster.record.nodes:
+    for node in handle.record.nodes:
         if unsaved := get_unsaved(node):
-            cluster.listener(Warned(f"When {node.name} was last checked, it held unsaved data: {unsaved}."))
+            handle.listener(Warned(f"When {node.name} was last checked, it held unsaved data: {unsaved}."))
 
 
-def _find_jobs(cluster: Cluster) -> Mapping[str, str] | None:
+def _find_jobs(handle: Handle) -> Mapping[str, str] | None:
     """Map each busy node to its jobs, or return None if the scheduler cannot be queried."""
     try:
-        login = cluster.get_ssh_to_node()
+        login = handle.cluster.get_ssh_to_node()
         if login.preferred_ip and probe.presents_pinned_key(login.ssh_target()):
-            cluster.listener(Notice("Checking for running jobs …"))
-            with cluster._seized():
-                return find_busy_nodes(cluster.record, Draft(cluster).context(quiet=True))
+            handle.listener(Notice("Checking for running jobs …"))
+            with handle.lock(Wait.for_shutdown()):
+                return find_busy_nodes(handle.record, Draft(handle).context(quiet=True))
     except ElastiClusterError as error:
-        cluster.listener(Warned(f"Cannot list the running jobs: {error.message}"))
+        handle.listener(Warned(f"Cannot list the running jobs: {error.message}"))
     return None

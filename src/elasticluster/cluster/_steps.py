@@ -1,0 +1,253 @@
+"""The steps that change a cluster. :class:`Cluster` documents them, and workflows combine them."""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from elasticluster.cluster import _managed
+from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._handle import Handle, Wait, without_instance
+from elasticluster.cluster._history.recorder import Recorder
+from elasticluster.cluster._node import Node
+from elasticluster.cluster._usage.collect import Collector, checkpoint
+from elasticluster.cluster._workflows.hosts import find_further_changes
+from elasticluster.engine import resize, start, stop
+from elasticluster.engine.configure import StartOptions
+from elasticluster.engine.images.bake import Baked, bake_images
+from elasticluster.engine.images.cache import destroy_leftover_builders
+from elasticluster.engine.limits.enforce import extend_lifetime
+from elasticluster.engine.limits.ledger import as_incomplete
+from elasticluster.engine.progress import trace
+from elasticluster.engine.resize import ShrinkOptions
+from elasticluster.exceptions import ClusterError, ElastiClusterError
+from elasticluster.model import NodeRecord, NodeSpec, Report
+from elasticluster.naming import NodeNamingPolicy, check_node_name
+from elasticluster.providers.base import format_redacted_error
+from elasticluster.providers.legacy_setup import call_cleanup
+from elasticluster.providers.registry import check_storable
+from elasticluster.state.memory import MemoryStore
+
+log = logging.getLogger("elasticluster")
+
+
+@contextlib.contextmanager
+def operation(
+    handle: Handle, action: str, nodes: Collection[str] = (), *, traced: bool = True
+) -> Iterator[Recorder]:
+    """Run a block as one operation on the locked cluster, and log it in the history.
+
+    The autoscaler logs only its decisions.
+
+    Args:
+        traced: also record the timings, and save the usage totals afterwards.
+    """
+    scaling = action == "autoscale"
+    recorder = Recorder(handle, "scaling" if scaling else "command")
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(handle.lock())
+        handle.runner.close()  # an operation may reboot nodes, or change the login user's groups
+        stack.callback(handle.runner.close)
+        admitted = stack.enter_context(handle.mirror.admit(action))
+        if not scaling:
+            stack.enter_context(recorder.command(admitted, nodes))
+        stack.callback(setattr, handle, "recorder", handle.recorder)
+        handle.recorder = recorder
+        if action != "stop":
+            _managed.upgrade(handle)
+        if traced:
+            stack.enter_context(trace.recording(handle.store.trace_path(handle.name), action))
+            handle.store.check_upgrade(handle.settings)
+        yield recorder
+        if traced:
+            checkpoint(handle)
+
+
+def add_nodes(handle: Handle, spec: NodeSpec, names: Sequence[str]) -> None:
+    """Add nodes to the record in memory."""
+    taken = {node.name for node in handle.record.nodes}
+    handle.specs = {kind: own for kind, own in handle.specs.items() if kind != spec.kind or own == spec}
+    for name in map(str.lower, names):  # host names are case-insensitive
+        if name in taken:
+            raise ValueError(f"cluster '{handle.name}' already has a node named '{name}'")
+        check_node_name(name)
+        handle.nodes.setdefault(spec.kind, []).append(
+            Node.of(handle.cluster, NodeRecord(name=name, spec=spec))
+        )
+
+
+def choose_names(handle: Handle, kind: str, count: int) -> list[str]:
+    """Return the next free node names for a kind."""
+    naming = NodeNamingPolicy()
+    for node in handle.record.nodes:  # check all kinds, since any node can have a custom name
+        with contextlib.suppress(ValueError):
+            if naming.parse(node.name)["kind"] == kind.lower():
+                naming.use(kind, node.name)
+    return [naming.new(kind).lower() for _ in range(count)]
+
+
+def bring_up(handle: Handle, options: StartOptions) -> Report:
+    _require_restorable_provider(handle)
+    _check_setup(handle, options)
+    options = replace(_with_defaults(handle, options), specs=options.specs or handle.specs)
+    with operation(handle, "resume" if handle.record.paused else "start"):
+        context = _managed.guard(handle.context())
+        report = _adopt_report(handle, start.start_cluster(handle.record, context, options))
+        report = _managed.finish(handle, report, options)
+    Recorder(handle).prune()
+    return report
+
+
+def configure(handle: Handle, options: StartOptions) -> Report:
+    _check_setup(handle, options)
+    with operation(handle, "setup"):
+        context = _managed.guard(handle.context())
+        report = _adopt_report(handle, start.setup_cluster(handle.record, context, options))
+        return _managed.finish(handle, report, options)
+
+
+def grow(handle: Handle, names: Collection[str], options: StartOptions) -> Report:
+    _require_restorable_provider(handle)
+    with operation(handle, "resize", names):
+        volumes = handle.settings.volumes
+        try:
+            _check_setup(handle, options)
+            if handle.stored:  # the existing workers would not mount new volumes, so those await a setup
+                handle.amend(volumes=handle.stored.volumes)
+            report = resize.add_nodes(handle.record, handle.context(), names, _with_defaults(handle, options))
+        except ElastiClusterError:
+            handle.adopt(handle.stored or handle.record.without(names))  # rejected nodes are not kept
+            raise
+        _adopt_report(handle, report)
+        _managed.renew(handle)  # the template may have a longer lifetime
+        handle.amend(volumes=volumes)
+        return report
+
+
+def shrink(handle: Handle, names: Collection[str], options: ShrinkOptions) -> None:
+    with operation(handle, "remove", names):
+        updated = resize.remove_nodes(handle.record, handle.context(), names, options)
+        handle.adopt(updated)
+
+
+def launch(handle: Handle, names: Collection[str]) -> None:
+    _require_restorable_provider(handle)
+    with operation(handle, "launch", names, traced=False):
+        handle.adopt(start.create_nodes(handle.record, handle.context(), names))
+
+
+def destroy(handle: Handle, names: Collection[str], *, wait: bool) -> None:
+    with operation(handle, "destroy", names, traced=False):
+        handle.adopt(stop.destroy_nodes(handle.record, handle.context(), names, wait=wait))
+
+
+def pause_nodes(handle: Handle, names: Collection[str]) -> None:
+    with operation(handle, "pause"):
+        if handle.settings.stored_on not in ("", *names):  # its autoscaler keeps running, and must be told
+            handle.mirror.require_frontend()
+        context = handle.context()
+        collector = Collector(handle.history, handle.record, context)
+        handle.adopt(stop.pause_cluster_nodes(handle.record, context, names, collector, handle.mirror))
+
+
+def extend(handle: Handle, seconds: float) -> Mapping[str, str]:
+    with operation(handle, "extend", traced=False):
+        record, missed = extend_lifetime(handle.record, handle.context(), seconds)
+        handle.adopt(record)
+        handle.mark_saved()
+        _managed.renew(handle)
+    return missed
+
+
+def update_addresses(handle: Handle) -> None:
+    with handle.lock(), handle.mirror.admit("update"):
+        _managed.upgrade(handle)
+        handle.adopt(start.refresh_cluster(handle.record, handle.context()))
+
+
+def bake(handle: Handle, specs: Mapping[str, NodeSpec], *, force: bool) -> tuple[Baked, ...]:
+    with handle.lock():
+        try:
+            return bake_images(handle.record, handle.context(), specs, force=force)
+        finally:
+            _clean_up(handle)
+
+
+def stop_cluster(handle: Handle, *, force: bool, wait: bool) -> None:
+    with handle.lock(Wait.for_shutdown(force=force)), operation(handle, "stop", traced=False) as recorder:
+        recorder.enabled &= handle.stored is not None  # otherwise it was stopped already, or never started
+        recorder.save_snapshot(handle.record)
+        context = handle.context()
+        record = as_incomplete(handle.record) if handle.mirror.refresh() else handle.record
+        collector = Collector(handle.history, record, context)
+        failures = stop.stop_cluster(
+            record, context, force=force, wait=wait, recorder=collector, remote=handle.mirror
+        )
+        destroy_leftover_builders(record, context)
+        if not failures or force:
+            nodes = (without_instance(node.record) for node in handle.cluster.get_all_nodes())
+            handle.adopt(replace(handle.record, nodes=tuple(nodes), ready=False, cloud_account=""))
+            _forget_autoscaler(handle)
+            _clean_up(handle)
+        if failures:
+            raise _build_stop_error(handle, failures, force=force)
+    recorder.prune()
+
+
+def _forget_autoscaler(handle: Handle) -> None:
+    """End a local autoscaler. Its settings stay, so that a program can start the cluster again."""
+    if managed := handle.settings.autoscaler:
+        from elasticluster.cluster._managed import local
+
+        local.remove(handle)
+        settings = replace(managed, identity=None, node="", public_key="", version="")
+        handle.amend(autoscaler=settings, stored_on="")
+
+
+def _build_stop_error(handle: Handle, failures: Mapping[str, str], *, force: bool) -> ClusterError:
+    hint = "Its record was deleted anyway." if force else "Its record was kept; run `stop` again."
+    if handle.record.uses_existing_hosts and not force:
+        hint += " If a host will not return at this address, add `--force` and release it manually."
+    lines = "\n".join(f"  {name}: {reason}" for name, reason in failures.items())
+    return ClusterError(f"Cluster '{handle.name}' could not be stopped completely:\n{lines}", hint=hint)
+
+
+def _clean_up(handle: Handle) -> None:
+    try:
+        if handle.cluster.can_be_set_up:
+            call_cleanup(handle.cluster.setup_provider, handle.cluster)
+    except Exception as error:  # noqa: BLE001 - a broken or missing provider must not fail `stop`
+        reason = format_redacted_error(error, handle.providers.setup)
+        log.warning("Setup provider cleanup failed for cluster '%s': %s", handle.name, reason)
+
+
+def _require_restorable_provider(handle: Handle) -> None:
+    """Raise an error if another process could not recreate the cloud provider, and so stop the cluster."""
+    if handle.providers.cloud and not isinstance(handle.repository.store, MemoryStore):
+        check_storable(handle.providers.cloud)
+
+
+def _check_setup(handle: Handle, options: StartOptions) -> None:
+    """Reject a setup that cannot work, before any node is created or the record is saved."""
+    from elasticluster.setup.arguments import require_usable_mode
+
+    if options.configure:
+        require_usable_mode(handle.record.setup, options.extra_args)
+    if handle.stored and handle.stored.setup != handle.settings.setup:
+        find_further_changes(handle, Draft(handle))  # raises if the edits conflict with an existing host
+
+
+def _with_defaults(handle: Handle, options: StartOptions) -> StartOptions:
+    if options.stop_on_failure is not None:
+        return options
+    return replace(options, stop_on_failure=handle.settings.start_failure == "stop")
+
+
+def _adopt_report(handle: Handle, report: Report) -> Report:
+    handle.adopt(report.cluster)
+    handle.report = report
+    if handle.recorder:
+        handle.recorder.report = report
+    return report

@@ -1,0 +1,87 @@
+"""Decide what happens to a cluster at the end of a ``with`` block."""
+
+from __future__ import annotations
+
+import contextlib
+
+from elasticluster._util.hints import CommandLine, use_options
+from elasticluster.cluster._block import Block
+from elasticluster.cluster._cleanup import Losses, find_losses, find_unfinished_jobs, is_paused, keep
+from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.engine.storage.scratch import is_below, list_scratch_mounts
+from elasticluster.exceptions import ClusterNotFound
+from elasticluster.model import ClusterRecord
+
+
+class ClusterKeptWarning(UserWarning):
+    """A cluster was not destroyed at the end of a ``with`` block, so it may still be billed."""
+
+
+def leave(handle: Handle, error: BaseException | None) -> str:
+    """End a block, which may have raised `error`. Return a warning if the cluster may still be billed."""
+    block = handle.block
+    block.depth -= 1
+    if block.depth:
+        return ""
+    try:
+        return _end(handle, block)
+    except BaseException as failure:
+        warning = f"Cluster '{handle.name}' may still be running.\n{suggest_next_steps(handle.record, block)}"
+        if error is None or not isinstance(failure, Exception):
+            failure.add_note(warning)
+            raise
+        return f"{failure}\n{warning}"  # do not mask the block's own exception
+
+
+def _end(handle: Handle, block: Block) -> str:
+    """Destroy, pause or keep the cluster, and return a warning unless that is what the caller expects."""
+    if not (block.created or block.reused):
+        return ""
+    with contextlib.ExitStack() as stack:
+        try:
+            handle.reload()  # do not wait for another cluster of the same name
+            stack.enter_context(handle.lock(Wait.ANYONE, IfChanged.RELOAD))
+        except ClusterNotFound:  # it was stopped in the block, or never started
+            return ""
+        ends = block.created or block.resumed
+        losses = _check(handle, block) if ends else Losses()
+        if block.created and not losses:
+            handle.cluster.stop()
+            return ""
+        reasons = filter(None, ("" if block.created else "it existed before", str(losses)))
+        details = keep(handle, losses, pause=ends and (block.created or not losses.jobs.description))
+    state = "is paused" if is_paused(handle.record) else "is still running"
+    return (
+        f"Cluster '{handle.name}' {state}. It was not destroyed, because {'; '.join(reasons)}.\n"
+        f"{' '.join(details)}\n{suggest_next_steps(handle.record, block)}"
+    )
+
+
+def suggest_next_steps(cluster: ClusterRecord, block: Block) -> str:
+    effect = "release its hosts" if cluster.uses_existing_hosts else "destroy the cluster and its data"
+    if block.options is None:
+        return f"To {effect}, call its stop() method."
+    with use_options(block.options):
+        lines = [f"To resume it: {CommandLine('resume', cluster.name)}"] if cluster.paused else []
+        for run in cluster.runs:
+            attach = CommandLine("run", "--attach", run.name)
+            lines.append(f"To get the results of {run.script}: {attach}")
+        return "\n".join([*lines, f"To {effect}: {CommandLine('stop', cluster.name)}"])
+
+
+def _find_unsaved_results(handle: Handle, block: Block) -> str:
+    if block.failed_downloads:
+        paths = ", ".join(sorted(path for _, path in block.failed_downloads))
+        return f"the download of {paths} failed or was incomplete"
+    if block.missed_results:
+        return "a run could not get the results of all its follow-on jobs"
+    return "it has an unfinished run" if handle.record.runs else ""
+
+
+def _check(handle: Handle, block: Block) -> Losses:
+    paths = sorted({path for _, path in block.failed_downloads})
+    mounts = list_scratch_mounts(handle.record)
+    # A download may have failed because of a typo, and an unfinished run may have written anywhere.
+    paths += [mount for mount in mounts if handle.record.runs or any(is_below(path, mount) for path in paths)]
+    results = _find_unsaved_results(handle, block)
+    return find_losses(handle, find_unfinished_jobs(handle), results=results, paths=paths)
