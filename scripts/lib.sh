@@ -136,6 +136,9 @@ provide() { # provide NAME: try to install a prerequisite listed in tests/harnes
   browser) install_program chromedriver chromium chromium-driver ;;
   maven) install_program mvn maven default-jre-headless ;;
   iproute) install_program ip iproute2 && install_program nsenter util-linux ;;
+  dnsmasq)
+    install_program dnsmasq dnsmasq-base && install_program iptables-restore iptables && install_program ip iproute2
+    ;;
   qemu)
     install_program qemu-system-x86_64 qemu-system-x86 && install_program qemu-img qemu-utils &&
       install_program genisoimage genisoimage

@@ -46,6 +46,7 @@ _PACKAGING = _select_e2e("install", "lowest_versions")
 GROUPS = [
     ("unit", ["unit/*"]),
     ("smoke", _select_e2e("local_slurm")),
+    ("rehearsal", _select_e2e("rehearsal")),
     ("vm", _VIRTUAL_MACHINES),
     ("hadoop", _select_e2e("hadoop*", "spark*")),
     ("slurm", _select_e2e("slurm*", "pbs", "members", "trust")),
@@ -76,7 +77,7 @@ GROUPS = [
 
 # Any group may contain `full` tests. Its other tests are all at one level: `integration`, except in these.
 DEFAULT_GROUPS = {"unit", "smoke", "released", "contract", "scenario"}
-FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres"}
+FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres", "rehearsal"}
 
 # A full run records `scripts/lint` like a group.
 STATIC_CHECKS = "lint"
@@ -107,6 +108,7 @@ REQUIRES = {
     "qemu": _VIRTUAL_MACHINES,
     "postgres": _POSTGRES,
     "faketime": _select_e2e("clock_jumps"),
+    "dnsmasq": _select_e2e("rehearsal", "machine_ec2"),
     "iproute": _select_e2e("engine_restart"),
 }
 

@@ -45,6 +45,10 @@ PREREQUISITES = {
     ),
     "micromamba": (_probe_programs("micromamba"), "install micromamba"),
     "postgres": (_probe_programs("initdb"), "install the PostgreSQL server; it need not be running"),
+    "dnsmasq": (
+        _probe_programs("dnsmasq", "iptables-restore", "ip"),
+        "install dnsmasq, iptables and iproute2",
+    ),
     "faketime": (_probe_programs("faketime"), "install faketime"),
     "iproute": (_probe_programs("ip", "nsenter"), "install iproute2 and util-linux"),
 }
