@@ -28,12 +28,12 @@ SERVERS = ("master", "volume", "filer", "s3")
 class S3Server:
     """Serves :data:`BUCKETS` at `url`. Only the S3 port listens on `address`; the others use loopback."""
 
-    def __init__(self, folder: Path, address: str) -> None:
+    def __init__(self, folder: Path, address: str, port: int = 0) -> None:
         self._folder, self._address = folder, address
-        self.keys = {name: (secrets.token_hex(10).upper(), secrets.token_urlsafe(30)) for name in ACTIONS}
+        self.keys = _provide_keys(folder / "keys.json")
         ports = iter(_find_free_ports(2 * len(SERVERS)))
         self._ports = {f"{name}.{kind}": next(ports) for name in SERVERS for kind in ("port", "port.grpc")}
-        self.port = self._ports["s3.port"]
+        self.port = self._ports["s3.port"] = port or self._ports["s3.port"]
         self.url = f"http://{address}:{self.port}"
         self.client: Any = boto3.Session(*self.keys["admin"], region_name="us-east-1").client(
             "s3", endpoint_url=self.url, config=Config(retries={"max_attempts": 1}, proxies={})
@@ -55,7 +55,7 @@ class S3Server:
             f"127.0.0.1:{self._ports[f'{name}.port']}.{self._ports[f'{name}.port.grpc']}"
             for name in ("master", "filer")
         )
-        command = [str(_install()), "shell", f"-master={master}", f"-filer={filer}"]
+        command = [str(install_seaweed()), "shell", f"-master={master}", f"-filer={filer}"]
         script = f"fs.configure -locationPrefix=/buckets/{path}/ -disk=absent -apply\n"
         subprocess.run(command, input=script, text=True, cwd=self._folder, timeout=120, check=True)
 
@@ -83,7 +83,11 @@ class S3Server:
             "s3.port.iceberg": 0,
         }
         with (self._folder / "log").open("ab") as log:
-            command = [str(_install()), "server", *(f"-{name}={value}" for name, value in options.items())]
+            command = [
+                str(install_seaweed()),
+                "server",
+                *(f"-{name}={value}" for name, value in options.items()),
+            ]
             self._process = subprocess.Popen(command, cwd=self._folder, stdout=log, stderr=log)
         self._wait_until_writable()
 
@@ -119,9 +123,9 @@ class S3Server:
 
 
 @contextlib.contextmanager
-def s3_server(folder: Path, address: str = "127.0.0.1") -> Iterator[S3Server]:
-    server = S3Server(folder, address)
-    _install()
+def s3_server(folder: Path, address: str = "127.0.0.1", port: int = 0) -> Iterator[S3Server]:
+    server = S3Server(folder, address, port)
+    install_seaweed()
     try:
         server.start()
         yield server
@@ -129,7 +133,7 @@ def s3_server(folder: Path, address: str = "127.0.0.1") -> Iterator[S3Server]:
         server.stop()
 
 
-def _install() -> Path:
+def install_seaweed() -> Path:
     PREFIX.parent.mkdir(exist_ok=True)
     with PREFIX.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -145,6 +149,14 @@ def _install() -> Path:
             ]
             subprocess.run(command, check=True)
     return PREFIX / "bin/weed"
+
+
+def _provide_keys(file: Path) -> dict[str, tuple[str, str]]:
+    """Return the access keys by identity. They stay the same for all servers on one directory."""
+    if not file.exists():
+        keys = {name: (secrets.token_hex(10).upper(), secrets.token_urlsafe(30)) for name in ACTIONS}
+        file.write_text(json.dumps(keys))
+    return {name: (key, secret) for name, (key, secret) in json.loads(file.read_text()).items()}
 
 
 def _find_free_ports(count: int) -> list[int]:

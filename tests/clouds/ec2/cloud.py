@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from typing import Any
 
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
@@ -113,6 +114,7 @@ class Cloud:
         self.volumes_due: dict[str, float] = {}
         self.profiles_due: dict[str, float] = {}
         self.consoles: dict[str, str] = {}
+        self.sessions: dict[str, Any] = {}  # role credentials by access key ID
         self.console = console
         self._public = ipaddress.ip_network(public)
         self._addresses = itertools.cycle([*self._public.hosts()][1:])  # delays address reuse
@@ -166,6 +168,10 @@ class Cloud:
     def now(self) -> float:
         """Return the cloud's monotonic time in seconds."""
         return time.monotonic() + self._skipped
+
+    def date(self) -> datetime:
+        """Return the time on the clocks of the cloud's clients."""
+        return datetime.now(UTC)
 
     def skip(self, seconds: float) -> None:
         """Advance the clock without sleeping."""

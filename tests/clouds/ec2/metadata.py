@@ -10,7 +10,7 @@ import json
 import re
 import secrets
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 from tests.clouds.ec2.cloud import Cloud
 from tests.clouds.ec2.messages import Answer, Environ
@@ -39,7 +39,7 @@ class Metadata:
     """
 
     def __init__(self, cloud: Cloud, region: str) -> None:
-        self.sessions: dict[str, Session] = {}
+        self.sessions: dict[str, Session] = cloud.sessions
         self._cloud = cloud
         self._region = region
 
@@ -75,6 +75,6 @@ class Metadata:
             "AccessKeyId": key,
             "SecretAccessKey": session.secret,
             "Token": session.token,
-            "Expiration": f"{datetime.now(UTC) + timedelta(hours=6):%Y-%m-%dT%H:%M:%SZ}",
+            "Expiration": f"{self._cloud.date() + timedelta(hours=6):%Y-%m-%dT%H:%M:%SZ}",
         }
         return json.dumps(document).encode()

@@ -37,10 +37,10 @@ HOST = "127.0.0.1"
 class Listener:
     """An HTTP server that can simulate an outage."""
 
-    def __init__(self, application: Application, host: str = HOST) -> None:
+    def __init__(self, application: Application, host: str = HOST, port: int = 0) -> None:
         self._host = host
         self._application = application
-        self._serve(0)
+        self._serve(port)
 
     @property
     def port(self) -> int:

@@ -55,7 +55,11 @@ class Ec2Server:
             "region": self.region,
             "keys": {self.access_key: self.secret_key},
         }
-        command = [sys.executable, "-m", "tests.clouds.ec2.serve", json.dumps(options)]
+        self._launch("tests.clouds.ec2.serve", options)
+        return self
+
+    def _launch(self, module: str, options: Mapping[str, Any]) -> None:
+        command = [sys.executable, "-m", module, json.dumps(options)]
         server = self._stack.enter_context(
             child(command, cwd=ROOT, env=_environment(), stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         )
@@ -66,7 +70,6 @@ class Ec2Server:
             raise ChildProcessError("the EC2 server does not come up; what it said is on standard error")
         port, control = ports
         self.url, self._control = f"http://{self.host}:{int(port)}", int(control)
-        return self
 
     def __exit__(self, *_exc: object) -> None:
         self._stack.close()

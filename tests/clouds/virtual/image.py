@@ -8,7 +8,7 @@ import hashlib
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 from docker import APIClient
@@ -88,12 +88,21 @@ def disk(
         recipe += "RUN systemctl -q enable systemd-networkd\n"
     if lacking:
         recipe += f"RUN rm {' '.join(lacking)}\n"
-    name = f"{release}-{hashlib.sha256((recipe + SIZE).encode()).hexdigest()[:12]}"
+    return build_disk(client, release, recipe, _format)
+
+
+def build_disk(client: APIClient, prefix: str, recipe: str, write: Callable[[Path, Path], None]) -> Path:
+    """Return the cached directory for a Dockerfile. `write` turns a root directory into a disk file."""
+    name = f"{prefix}-{hashlib.sha256((recipe + SIZE).encode()).hexdigest()[:12]}"
     with _one_at_a_time():
         folder = CACHE / name
         if not folder.exists():
-            _write(client, built(client, f"elasticluster/test:machine-{name}", recipe), folder)
+            _write(client, built(client, f"elasticluster/test:machine-{name}", recipe), folder, write)
         return folder
+
+
+def _format(root: Path, disk: Path) -> None:
+    subprocess.run(["mke2fs", "-q", "-t", "ext4", "-d", root, disk, SIZE], check=True)
 
 
 @contextlib.contextmanager
@@ -104,7 +113,7 @@ def _one_at_a_time() -> Iterator[None]:
         yield
 
 
-def _write(client: APIClient, image: str, folder: Path) -> None:
+def _write(client: APIClient, image: str, folder: Path, write: Callable[[Path, Path], None]) -> None:
     """Write what is in a container image as files for QEMU."""
     container = client.create_container(image, "true")["Id"]
     try:
@@ -120,7 +129,7 @@ def _write(client: APIClient, image: str, folder: Path) -> None:
             for kind, pattern in (("kernel", "vmlinuz-*"), ("initrd", "initrd.img-*")):
                 (file,) = (root / "boot").glob(pattern)
                 shutil.copyfile(file, new / kind)
-            subprocess.run(["mke2fs", "-q", "-t", "ext4", "-d", root, new / "disk", SIZE], check=True)
+            write(root, new / "disk")
             new.rename(folder)
     finally:
         client.remove_container(container)

@@ -8,17 +8,16 @@ from __future__ import annotations
 
 import contextlib
 import json
-import os
 import shutil
-import signal
 import socket
 import subprocess
 import sys
-import time
 import uuid
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
+
+from tests.clouds.virtual.qemu import find_process, kill, send_command
 
 from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.exceptions import InstanceError, InstanceNotFoundError
@@ -94,7 +93,7 @@ class VirtualMachines(AbstractCloudProvider):
 
     def stop_instance(self, instance_id: str) -> None:
         home = self._home(instance_id)
-        _end(home)
+        kill(home)
         shutil.rmtree(home)
 
     def get_ips(self, instance_id: str) -> list[str]:
@@ -102,10 +101,10 @@ class VirtualMachines(AbstractCloudProvider):
         return [f"127.0.0.1:{machine['port']}", machine["address"]]
 
     def is_instance_running(self, instance_id: str) -> bool:
-        return _process(self._home(instance_id)) is not None
+        return find_process(self._home(instance_id)) is not None
 
     def pause_instance(self, instance_id: str) -> None:
-        _end(self._home(instance_id))
+        kill(self._home(instance_id))
 
     def resume_instance(self, instance_id: str) -> None:
         self._boot(self._home(instance_id))
@@ -141,13 +140,13 @@ class VirtualMachines(AbstractCloudProvider):
             volume = replace(volume, instance=instance_id)
             slot = f"slot{sum(volume.instance == instance_id for volume in known.values())}"
             file = {"driver": "file", "filename": str(self.folder / f"{spec.name}.raw")}
-            _command(
+            send_command(
                 self._home(instance_id),
                 "blockdev-add",
                 {"driver": "raw", "node-name": spec.name, "file": file},
             )
             device = {"driver": "virtio-blk-pci", "drive": spec.name, "serial": spec.name, "bus": slot}
-            _command(self._home(instance_id), "device_add", device)
+            send_command(self._home(instance_id), "device_add", device)
             self._write(volume)
         return volume
 
@@ -155,7 +154,7 @@ class VirtualMachines(AbstractCloudProvider):
         self._write(replace(volume, state=state))
 
     def resize_volume(self, volume: Volume, size: int) -> None:
-        _command(
+        send_command(
             self._home(volume.instance), "block_resize", {"node-name": volume.name, "size": size * 2**30}
         )
         (current,) = (other for other in self.list_volumes() if other.id == volume.id)
@@ -241,19 +240,6 @@ def _list_disk_options(folder: Path) -> list[str]:
     return options
 
 
-def _command(home: Path, name: str, arguments: dict[str, Any]) -> None:
-    """Send a QEMU Machine Protocol command to a running VM."""
-    with socket.socket(socket.AF_UNIX) as connection:
-        connection.connect(str(home / "qmp"))
-        answers = connection.makefile("r")
-        answers.readline()  # skip the greeting
-        for command in ({"execute": "qmp_capabilities"}, {"execute": name, "arguments": arguments}):
-            connection.sendall(json.dumps(command).encode() + b"\n")
-            said = next(reply for reply in map(json.loads, answers) if "event" not in reply)
-            if "error" in said:
-                raise InstanceError(f"QEMU refuses {name}: {said['error']['desc']}")
-
-
 def _free_port() -> int:
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -264,20 +250,3 @@ def _run(*command: str | Path) -> None:
     done = subprocess.run([*map(str, command)], capture_output=True, text=True, check=False)
     if done.returncode:
         raise InstanceError(f"{command[0]} failed: {done.stderr.strip()}")
-
-
-def _process(home: Path) -> int | None:
-    """Return a VM's process ID, or None if it is not running."""
-    with contextlib.suppress(OSError, ValueError):
-        process = int((home / "pid").read_text())
-        if os.fsencode(home) in Path(f"/proc/{process}/cmdline").read_bytes():
-            return process
-    return None
-
-
-def _end(home: Path) -> None:
-    """Kill a VM and wait for it to exit."""
-    if process := _process(home):
-        os.kill(process, signal.SIGKILL)
-        while _process(home):
-            time.sleep(0.05)
