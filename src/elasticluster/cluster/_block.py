@@ -3,15 +3,24 @@
 from __future__ import annotations
 
 import contextlib
+import json
+import os
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
 
+from elasticluster._util.files import file_errors, open_private
 from elasticluster._util.hints import use_options
+from elasticluster.naming import new_uuid
 
 
 @dataclass(slots=True, kw_only=True)
 class Block:
-    """What one Cluster object knows about its cluster's origin and use. None of it is stored.
+    """What one Cluster object knows about its cluster's origin and use. None of it is in the record.
+
+    The object's copies in other processes, such as a pool's workers, report their downloads and runs to the
+    process that entered the block. They append them to a file, which the end of the block deletes.
 
     Attributes:
         created: whether this object created the cluster.
@@ -20,7 +29,6 @@ class Block:
         failed_downloads: the remote paths whose last download failed, by node name and path.
         missed_results: whether a run warned about follow-on jobs, whose results it may not have fetched.
         options: the ``-c`` and ``-s`` options with which commands find the cluster; None if unknown.
-        depth: the number of ``with`` blocks in progress.
     """
 
     created: bool = False
@@ -29,19 +37,69 @@ class Block:
     failed_downloads: set[tuple[str, str]] = field(default_factory=set)
     missed_results: bool = False
     options: tuple[str, ...] | None = None
-    depth: int = 0
+    _depth: int = 0
+    _reports: Path | None = None
+    _reader: int = 0  # the ID of the process that reads the reports
+    _offset: int = 0
 
-    def enter(self, *, is_new: bool) -> None:
+    def copy(self) -> Block:
+        """Return the block of a copy of the cluster, which never ends it."""
+        return Block(options=self.options, _reports=self._reports)
+
+    def enter(self, directory: Path, *, is_new: bool) -> None:
         self.created |= is_new
-        self.depth += 1
+        if not self._depth and (self.created or self.reused):
+            self._reports, self._reader, self._offset = directory / f".{new_uuid()}.results", os.getpid(), 0
+        self._depth += 1
+
+    def exit(self) -> bool:
+        """Leave a ``with`` block, and return whether it was the outermost."""
+        self._depth -= 1
+        if not self._depth and self._reports and self._reader == os.getpid():
+            if not self._read_reports():
+                self.failed_downloads.add(("", "an unknown path"))
+            with contextlib.suppress(OSError):
+                self._reports.unlink()
+            self._reports = None
+        return not self._depth
 
     def hints(self) -> contextlib.AbstractContextManager[None]:
         """Give the commands that messages suggest the :attr:`options`, if those are known."""
         return contextlib.nullcontext() if self.options is None else use_options(self.options)
 
     def note_download(self, node: str | None, paths: Iterable[str], *, complete: bool) -> None:
-        downloads = {(node or "", path) for path in paths}
-        if complete:
-            self.failed_downloads -= downloads
+        self._note([node or "", [*paths], complete])
+
+    def note_missed_results(self) -> None:
+        self._note([])
+
+    def _note(self, report: list[Any]) -> None:
+        if self._reports and self._reader != os.getpid():
+            with (
+                file_errors("write", self._reports),
+                contextlib.suppress(FileNotFoundError),  # the copy is on another computer
+                open_private(self._reports, "ab") as file,
+            ):
+                file.write(json.dumps(report).encode() + b"\n")
         else:
-            self.failed_downloads |= downloads
+            self._read_reports()
+        self._apply(report)
+
+    def _read_reports(self) -> bool:
+        """Apply the new reports. Return False if the last one is unfinished, as on a full disk."""
+        if not (self._reports and self._reports.exists()):
+            return True
+        data = self._reports.read_bytes()
+        seen, self._offset = self._offset, data.rfind(b"\n") + 1
+        for line in data[seen : self._offset].splitlines():
+            self._apply(json.loads(line))
+        return data.endswith(b"\n")
+
+    def _apply(self, report: list[Any]) -> None:
+        match report:
+            case [node, paths, True]:
+                self.failed_downloads -= {(node, path) for path in paths}
+            case [node, paths, False]:
+                self.failed_downloads |= {(node, path) for path in paths}
+            case []:
+                self.missed_results = True

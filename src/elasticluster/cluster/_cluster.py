@@ -695,7 +695,7 @@ class Cluster(DictAccessMixin):
         If it has unfinished jobs or a download failed, it is paused instead, with a
         :class:`ClusterKeptWarning`.
         """
-        self._handle.block.enter(is_new=self._handle.read() is None)
+        _with.enter(self._handle)
         return self
 
     def __exit__(self, _type: object, error: BaseException | None, _traceback: object) -> None:

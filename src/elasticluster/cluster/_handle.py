@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import functools
+import os
+import weakref
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from enum import Enum, auto
@@ -15,6 +18,7 @@ from elasticluster.cluster._locks import Wait, acquire, lock_threads
 from elasticluster.cluster._mirror.client import Mirror
 from elasticluster.cluster._mirror.link import MirroredStore
 from elasticluster.cluster._node import Node, NodeOwner
+from elasticluster.cluster._progress import log_event
 from elasticluster.cluster._providers import Providers
 from elasticluster.cluster._repository import Repository
 from elasticluster.engine.events import Event, Listener, ignore
@@ -43,6 +47,9 @@ __all__ = ["DEFAULT_INTERVAL", "Handle", "IfChanged", "Wait"]
 
 DEFAULT_INTERVAL = 10
 """The value of ``Cluster.polling_interval`` that leaves the choice to the provider."""
+
+_handles: weakref.WeakSet[Handle] = weakref.WeakSet()
+_inherited: list[object] = []  # their finalizers could end the parent's sessions
 
 
 class IfChanged(Enum):
@@ -141,10 +148,24 @@ class Handle:
         self.nodes: dict[str, list[Node]] = {}
         self._known: dict[str, Node] = {}  # as of the last `adopt`, with removed nodes that have an instance
         self.adopt(record)
+        _handles.add(self)
 
     @staticmethod
     def of(cluster: Owner) -> Handle:
         return cluster._handle  # noqa: SLF001 - the only way in, which keeps it out of the public API
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Leave out what belongs to this process. A copy recreates the providers, as a command would."""
+        return vars(self) | {
+            "block": self.block.copy(),
+            "listener": ignore if self.listener is ignore else log_event,
+            "providers": replace(self.providers, cloud=None, setup=None),
+            **dict.fromkeys(("mirror", "recorder", "report", "runner", "running")),
+        }
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state, mirror=Mirror(self), runner=_share_runner(state["settings"].uuid))
+        _handles.add(self)
 
     # The record in memory
 
@@ -387,6 +408,24 @@ class Handle:
             log=recorder or Recorder(self),
             interval=self.interval,
         )
+
+
+@functools.cache
+def _share_runner(_uuid: str) -> Runner:
+    """Return the runner of a cluster's copies. A pool's worker gets a new copy with each task."""
+    return Runner()
+
+
+def _reset_after_fork() -> None:
+    """Stop using the parent's connections to the cloud, unless the provider may not be replaceable."""
+    for handle in _handles:
+        providers, handle.recorder = handle.providers, None
+        if not ("cloud" in providers.supplied and ":" in handle.settings.cloud.type):
+            _inherited.append(providers.cloud)
+            providers.cloud = None
+
+
+os.register_at_fork(after_in_child=_reset_after_fork)
 
 
 def without_instance(node: NodeRecord) -> NodeRecord:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import threading
 from collections import defaultdict
 from collections.abc import Iterator
 from enum import Enum, auto
 
+from elasticluster._util.forks import ThreadLock
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._mirror.link import BRIEF_WAIT, hold_link
 from elasticluster.cluster._repository import Repository
@@ -20,11 +22,13 @@ from elasticluster.state.lock import acquire_with_retry
 
 _TIMEOUT = 3600  # seconds
 
-_guard = threading.Lock()
+_guard = ThreadLock()
 _autoscaled: set[str] = set()
 """UUIDs of the clusters that this process autoscales. The store's locks only exclude other processes."""
 _thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
 """By storage location and cluster name."""
+os.register_at_fork(after_in_child=_autoscaled.clear)
+os.register_at_fork(after_in_child=_thread_locks.clear)
 
 
 class Wait(Enum):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from pathlib import Path
 
 from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cluster._block import Block
@@ -17,14 +18,15 @@ class ClusterKeptWarning(UserWarning):
     """A cluster was not destroyed at the end of a ``with`` block, so it may still be billed."""
 
 
+def enter(handle: Handle) -> None:
+    handle.block.enter(Path(handle.known_hosts_file).parent, is_new=handle.read() is None)
+
+
 def leave(handle: Handle, error: BaseException | None) -> str:
     """End a block, which may have raised `error`. Return a warning if the cluster may still be billed."""
     block = handle.block
-    block.depth -= 1
-    if block.depth:
-        return ""
     try:
-        return _end(handle, block)
+        return _end(handle, block) if block.exit() else ""
     except BaseException as failure:
         warning = f"Cluster '{handle.name}' may still be running.\n{suggest_next_steps(handle.record, block)}"
         if error is None or not isinstance(failure, Exception):

@@ -7,7 +7,7 @@ import copy
 import fnmatch
 import logging
 from collections.abc import Callable, Collection, Iterable, Mapping
-from functools import cached_property
+from functools import cached_property, partial
 from os import PathLike, fspath
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
@@ -52,7 +52,7 @@ def make_creator(
     if configfiles is None:
         return open_creator(None, storage_path, log.info)
     paths = [configfiles] if isinstance(configfiles, (str, PathLike)) else list(configfiles)
-    return Creator(lambda: Configuration.read(*(fspath(path) for path in paths)), storage_path)
+    return Creator(partial(Configuration.read, *map(fspath, paths)), storage_path)
 
 
 def open_creator(
@@ -61,7 +61,7 @@ def open_creator(
     """Return a :class:`Creator` for the CLI, installing the default configuration on first use."""
     if config is None and deploy_default():
         say(f"Deploying default configuration file to {Path(DEFAULT_PATH).expanduser()}")
-    return Creator(lambda: Configuration.read(config or DEFAULT_PATH), storage_path)
+    return Creator(partial(Configuration.read, config or DEFAULT_PATH), storage_path)
 
 
 class Creator:
@@ -140,10 +140,10 @@ class Creator:
             raise ConfigurationError(f"Invalid storage location: {exc}.") from exc
         if in_database:
             return SqlRepository(self.storage_path)
-        return MultiDiskRepository(
-            self.storage_path,
-            lambda: self._storage_type or self.configuration.storage().type or DEFAULT_STORAGE_TYPE,
-        )
+        return MultiDiskRepository(self.storage_path, self._choose_storage_type)
+
+    def _choose_storage_type(self) -> str:
+        return self._storage_type or self.configuration.storage().type or DEFAULT_STORAGE_TYPE
 
     def list_templates(self, patterns: Collection[str] = ()) -> list[TemplateSummary]:
         """Return the templates that match any of the glob patterns, or all templates by default."""
@@ -320,10 +320,13 @@ class Creator:
 
     def reread(self) -> Creator:
         """Return a copy that reads the configuration again when it is next needed."""
-        creator = copy.copy(self)
-        for name in ("configuration", "cluster_conf"):
-            vars(creator).pop(name, None)
-        return creator
+        return copy.copy(self)
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Leave out what was read from the files, and with it the secrets of other clusters."""
+        return {
+            key: value for key, value in vars(self).items() if key not in ("configuration", "cluster_conf")
+        }
 
     def load_template(self, name: str) -> Template:
         """Return a template whose cloud is supported, and log its warnings."""

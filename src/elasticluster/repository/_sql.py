@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from elasticluster.exceptions import ClusterLocked, ConfigurationError, UsageError
 from elasticluster.repository._repository import _StoreRepository
@@ -35,6 +35,14 @@ class SqlRepository(_StoreRepository):
         self.storage_path = str(self._sql.path)
         self._url = url
         super().__init__(self._sql)
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Leave out the database engine, which belongs to this process."""
+        return {**vars(self), "_url": self.url, "_sql": None, "store": None}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        store = _open_store(state["_url"], state["storage_path"])
+        vars(self).update(state, _sql=store, store=store)
 
     @property
     def place(self) -> str:

@@ -26,6 +26,7 @@ from sqlalchemy.exc import ArgumentError, NoSuchModuleError, SQLAlchemyError
 from sqlalchemy.pool import NullPool
 
 from elasticluster._util.files import file_errors, make_private_directory, open_private
+from elasticluster._util.forks import ThreadLock
 from elasticluster._util.subprocesses import inherit_fd, uninherit_fd
 from elasticluster.exceptions import ConfigurationError, StateError
 from elasticluster.state.checks import check_file
@@ -57,7 +58,7 @@ _SERVER_KEEPALIVES = {
 }
 """Lets the server detect a dead lock holder after 90 seconds instead of two hours."""
 
-_write_lock = threading.RLock()
+_write_lock = ThreadLock()
 """Serializes writer threads; cluster locks only exclude other processes."""
 
 

@@ -5,12 +5,12 @@ Every store keeps these files on disk, because other programs need to read them.
 
 from __future__ import annotations
 
-import threading
 import weakref
 from functools import cached_property
 from pathlib import Path
 
 from elasticluster._util.files import file_errors, make_private_directory, sync_directory
+from elasticluster._util.forks import ThreadLock
 from elasticluster.model import ClusterRecord, KeyPair
 from elasticluster.naming import check_cluster_name
 from elasticluster.state import keys
@@ -22,7 +22,7 @@ LOG = ".setup.log"
 KEY = ".key"
 IMPORTED = ".import"  # holds the UUID of the cluster whose files are being imported
 
-_key_lock = threading.RLock()
+_key_lock = ThreadLock()
 """Serializes key pair generation and renaming."""
 
 

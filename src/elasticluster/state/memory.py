@@ -22,6 +22,13 @@ class MemoryStore(ClusterFiles):
         self._records: dict[str, ClusterRecord] = {}
         self.objects: WeakValueDictionary[str, Any] = WeakValueDictionary()  # last Cluster saved, by name
 
+    def __getstate__(self) -> dict[str, Any]:
+        """Give a copy its own records, and this store's directory, which has the generated keys."""
+        return {**vars(self), "path": self.path, "objects": None}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state, objects=WeakValueDictionary())
+
     def names(self) -> list[str]:
         return sorted(self._records)
 

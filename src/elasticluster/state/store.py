@@ -10,13 +10,13 @@ from __future__ import annotations
 import contextlib
 import logging
 import os
-import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from elasticluster._util.files import file_errors, sync_directory, write_private
+from elasticluster._util.forks import ThreadLock
 from elasticluster._util.hints import CommandLine
 from elasticluster.exceptions import (
     ClusterConflict,
@@ -40,7 +40,7 @@ _BACKUP_SUFFIXES = tuple(f"{suffix}.original" for suffix in SUFFIXES.values())
 # Files written atomically through a temporary file, in deletion order (snapshots last).
 _ATOMIC_SUFFIXES = (*_BACKUP_SUFFIXES, *SUFFIXES.values())
 
-_write_lock = threading.RLock()
+_write_lock = ThreadLock()
 """Serializes writer threads; the file lock only excludes other processes."""
 
 _log = logging.getLogger("elasticluster")

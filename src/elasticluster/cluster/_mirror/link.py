@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
@@ -30,6 +31,7 @@ _ROUND_TIMEOUT = 3600  # seconds
 _RETRY_INTERVAL = 0.25  # seconds
 
 _links: dict[str, Link] = {}
+os.register_at_fork(after_in_child=_links.clear)  # their sessions belong to the parent
 
 
 class Obstacle(Enum):
@@ -304,7 +306,7 @@ def hold_link(
         try:
             yield
         finally:
-            del _links[key]
+            _links.pop(key, None)
 
 
 def open_session(store: ClusterStore, record: ClusterRecord) -> Session:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
-import threading
 from collections.abc import Iterator
 from dataclasses import replace
 
+from elasticluster._util.forks import ThreadLock
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._mirror.link import BRIEF_WAIT
 from elasticluster.engine.ports import ClusterStore
@@ -15,8 +16,9 @@ from elasticluster.exceptions import ClusterLocked, ClusterNotFound, ElastiClust
 from elasticluster.model import ClusterRecord, RunRecord
 from elasticluster.state.clients import lock_client, name_run_lock
 
-_guard = threading.Lock()
+_guard = ThreadLock()
 _attached: set[str] = set()  # the store's locks only exclude other processes
+os.register_at_fork(after_in_child=_attached.clear)
 
 
 def list_runs(cluster: ClusterRecord) -> list[RunRecord]:

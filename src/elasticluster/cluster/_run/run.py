@@ -449,7 +449,8 @@ class Run:
                 fetched = self._fetch()
             self._save(phase="clean", **asdict(outcome), fetched=fetched)
         record = self._record
-        self._handle.block.missed_results |= bool(record.warnings)
+        if record.warnings:
+            self._handle.block.note_missed_results()
         for warning in () if self._finished else record.warnings:
             self._warn(warning)
         self._clean_up()
