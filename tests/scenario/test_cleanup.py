@@ -22,6 +22,7 @@ from elasticluster import ClusterKeptWarning
 from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import Autoscaler, _access
 from elasticluster.cluster._run import run as run_module
+from elasticluster.cluster._run import state as run_state
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.limits.ports import PowerOffEffect
@@ -127,7 +128,7 @@ def fail_download(world, cluster, source):
 
 
 def fail_fetch(world):
-    world._patch.setattr(run_module, "fetch_results", Mock(side_effect=ClusterError("no space left")))
+    world._patch.setattr(run_state, "fetch_results", Mock(side_effect=ClusterError("no space left")))
 
 
 def make_unreachable(world, name):

@@ -21,6 +21,7 @@ from elasticluster.cli.app import main
 from elasticluster.cluster import Autoscaler, Run
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run import follow, transfer
+from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
@@ -73,6 +74,7 @@ class LocalRun(Remote):
             listener=self.events.append,
             setup_provider=SimpleNamespace(find_job_script=lambda _: ("master", Path("job.py"))),
         )
+        self.cluster._handle = self.cluster
         paths = {"script": Path("job.sh"), "upload": Path("in"), "results": Path("out")}
         self.record = RunRecord(
             name="a", phase="job", owns_cluster=True, **{k: str(v.resolve()) for k, v in paths.items()}
@@ -347,24 +349,26 @@ def test_reattaching_after_results_were_fetched_prints_the_original_results_dire
     simulation, monkeypatch
 ):
     with monkeypatch.context() as patch:
-        patch.setattr(Run, "_delete_directory", Mock(side_effect=ClusterError("the master is unreachable")))
+        patch.setattr(
+            Cleanup, "_delete_directory", Mock(side_effect=ClusterError("the master is unreachable"))
+        )
         attach = simulation.run("run a job.sh --results out").find_command("run --attach")
     result = simulation.run(f"{attach} --results other")
     assert (result.code, f"Results: {Path('out').resolve()}\n" in result.output) == (7, True)
 
 
 def test_failed_fetch_of_late_results_can_be_retried_into_another_directory(simulation, monkeypatch):
-    delete_directory = Run._delete_directory
+    delete_directory = Cleanup._delete_directory
 
-    def add_result_and_block_fetch(run):
+    def add_result_and_block_fetch(cleanup):
         (work,) = Path.home().glob("elasticluster-runs/*/work")
         (work / "late").touch()
         Path("out").rename("moved")
         Path("out").touch()
-        return delete_directory(run)
+        return delete_directory(cleanup)
 
     with monkeypatch.context() as patch:
-        patch.setattr(Run, "_delete_directory", add_result_and_block_fetch)
+        patch.setattr(Cleanup, "_delete_directory", add_result_and_block_fetch)
         attach = simulation.run("run a job.sh --results out").find_command("run --attach")
     assert simulation.run(f"{attach} --results other").code == 7
     assert sorted(path.name for path in Path("other").iterdir()) == ["late", "result"]

@@ -52,7 +52,7 @@ def make_creator(
     if configfiles is None:
         return open_creator(None, storage_path, log.info)
     paths = [configfiles] if isinstance(configfiles, (str, PathLike)) else list(configfiles)
-    return Creator(partial(Configuration.read, *map(fspath, paths)), storage_path)
+    return Creator(partial(Configuration.read, *(fspath(path) for path in paths)), storage_path)
 
 
 def open_creator(

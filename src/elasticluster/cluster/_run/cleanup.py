@@ -1,0 +1,187 @@
+"""End a run: delete its directory, and destroy its cluster unless that would lose something."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from elasticluster._util.hints import CommandLine
+from elasticluster._util.replies import flatten
+from elasticluster.cluster._autoscaler import Autoscaler
+from elasticluster.cluster._cleanup import (
+    Jobs,
+    Losses,
+    find_losses,
+    find_running_jobs,
+    guard_against_limits,
+    is_paused,
+)
+from elasticluster.cluster._cleanup import keep as keep_cluster
+from elasticluster.cluster._run.record import list_runs, store_run
+from elasticluster.cluster._run.state import RunState
+from elasticluster.engine.hosts.claims import format_stop_hint
+from elasticluster.engine.scaling.service import is_managed
+from elasticluster.engine.storage.scratch import list_scratch_mounts
+from elasticluster.exceptions import ClusterError, ClusterNotFound, ElastiClusterError
+
+
+class Cleanup:
+    """Ends a run that has finished, was abandoned or cannot continue.
+
+    Attributes:
+        outside: the other directories that follow-on jobs ran in; None unless this client has followed them.
+        refusals: a message for each node whose uploads a bucket refuses.
+    """
+
+    def __init__(self, state: RunState) -> None:
+        self._state = state
+        self.outside: list[str] | None = None
+        self.refusals: list[str] = []
+
+    def finish(self) -> None:
+        """Take the steps that remain once the results are fetched."""
+        state, handle = self._state, self._state.handle
+        if state.record.phase == "clean" and not state.is_finished:
+            with self.protect_on(ElastiClusterError):
+                others = self._delete_directory()
+            self._release(_count_jobs(others))
+        if state.record.phase == "stop" and not state.is_finished:
+            with contextlib.suppress(ClusterNotFound), state.lock():
+                handle.cluster.stop()
+            state.is_finished = True
+            outcome = "stopped" if handle.record.uses_existing_hosts else "destroyed"
+            state.tell(f"Cluster `{handle.name}` was {outcome}.")
+
+    def abandon(self, reason: str) -> None:
+        """Clean up a run that has not submitted its job."""
+        state = self._state
+        state.record = replace(state.record, error=reason)
+        if not state.is_pending():
+            state.is_finished = True
+        else:
+            jobs = self._query_jobs(keep=state.record.keep)[0] if state.record.phase == "upload" else Jobs()
+            # Nobody has used a cluster that is still starting, or that this process has just started.
+            is_unused = state.record.phase == "start" or not state.is_attached
+            self._release(Jobs() if is_unused and not jobs.is_known else jobs, is_unused=is_unused)
+        self.finish()
+
+    def abandon_after_error(self) -> None:
+        if not self._state.record.keep:
+            try:
+                self.abandon("its cluster did not start, or the upload failed")
+            except ElastiClusterError as error:  # do not mask the cause
+                self._state.warn(str(error))
+
+    @contextlib.contextmanager
+    def protect_on(self, error: type[Exception]) -> Iterator[None]:
+        try:
+            yield
+        except error:
+            self.protect()
+            raise
+
+    def protect(self) -> None:
+        """Keep the results of a run that cannot finish. Its own cluster is paused if that loses nothing."""
+        state, handle = self._state, self._state.handle
+        state.is_fetching = False
+        try:
+            with state.lock():
+                if is_paused(handle.record):
+                    return
+                ends = state.record.owns_cluster
+                jobs, directories = self._query_jobs(keep=True) if ends else (Jobs(), [])
+                losses = self._find_losses(jobs, "the run has not finished", ends=ends, paths=directories)
+                if lines := self._keep(losses) if ends else guard_against_limits(handle, losses):
+                    state.warn(" ".join(lines))
+        except ElastiClusterError as error:
+            state.warn(f"Could not protect the results on the cluster: {error.message}")
+
+    def _delete_directory(self) -> int:
+        """Delete the job's directory if that is safe, and return the number of other jobs."""
+        state = self._state
+        keep = state.record.keep or (state.record.owns_cluster and bool(state.record.warnings))
+        reply = state.remote.call("clean", keep=keep, fetched=state.record.fetched)
+        if reply["changed"]:  # by a follow-up job that has since ended
+            state.save(phase="job")
+            state.save(phase="clean", fetched=state.fetch())
+            reply = state.remote.call("clean", keep=keep, fetched=state.record.fetched)
+        location = flatten(f"{state.handle.name}:{reply['directory']}")
+        if reply["error"]:
+            state.warn(f"Could not delete the job's directory: {flatten(reply['error'])}")
+        elif reply["kept"] and not keep:
+            state.warn(
+                f"The job's directory is still in use. To fetch it later: {CommandLine('cp', location, '.')}"
+            )
+        else:
+            state.tell(f"{'Kept' if keep else 'Deleted'} the job's directory {location}")
+        return int(reply["others"] or reply["changed"])
+
+    def _release(self, jobs: Jobs, *, is_unused: bool = False) -> None:
+        """Mark the cluster for destruction, or remove the run from a cluster that stays.
+
+        Raises:
+            ClusterError: the cluster was kept for a reason that can pass, so the run is not finished.
+        """
+        state, handle, record = self._state, self._state.handle, self._state.record
+        ends = record.owns_cluster and not record.keep
+        with state.lock():
+            results = "you may want to check the jobs and their files" if record.warnings else ""
+            losses = self._find_losses(jobs, results, ends=ends, is_unused=is_unused)
+            if ends and not losses:
+                state.save(phase="stop")
+                return
+            lines = self._keep(losses) if ends else guard_against_limits(handle, losses)
+            if ends and (losses.uploads or not losses.jobs.is_known):
+                raise ClusterError(" ".join(lines))
+            store_run(handle, record, delete=True)
+        state.is_finished = True
+        self.refusals = [f"{name}: {uploads}" for name, uploads in losses.uploads.items()]
+        for line in filter(None, [*(() if ends else self.refusals), " ".join(lines)]):
+            state.warn(line)
+        if handle.record.paused:
+            state.tell(f"The cluster is paused. To resume it: {CommandLine('resume', handle.name)}")
+            state.tell(format_stop_hint(handle.record))
+            return
+        if record.owns_cluster:
+            state.tell(f"The cluster is still running. {format_stop_hint(handle.record)}")
+        if handle.record.elastic and not (
+            is_managed(handle.record) or Autoscaler(state.remote.cluster).running
+        ):
+            state.tell(f"To remove idle workers: {CommandLine('autoscale', handle.name)}")
+
+    def _find_losses(
+        self, jobs: Jobs, results: str, *, ends: bool, is_unused: bool = False, paths: Sequence[str] = ()
+    ) -> Losses:
+        """Run the check for a shutdown, given the other jobs that the run's own scheduler has."""
+        handle = self._state.handle
+        if not jobs.description and len(list_runs(handle.record)) > 1:
+            jobs = Jobs("it has other unfinished runs")
+        if is_unused:
+            return Losses(jobs=jobs)
+        if ends and not jobs.description:
+            jobs = find_running_jobs(handle)
+        outside = self.outside if self.outside is not None else [""] * bool(results)  # after attaching
+        paths = [
+            *paths,
+            *filter(None, outside),
+            *(list_scratch_mounts(handle.record) if "" in outside else ()),
+        ]
+        return find_losses(handle, jobs, results=results, paths=paths, wait=ends)
+
+    def _keep(self, losses: Losses) -> list[str]:
+        self._state.is_connected = False  # it may be paused
+        details = keep_cluster(self._state.handle, losses)
+        return [f"Cluster `{self._state.handle.name}` was not destroyed, because {losses}.", *details]
+
+    def _query_jobs(self, *, keep: bool) -> tuple[Jobs, list[str]]:
+        """Return the other jobs, and the run's directory if the master answers."""
+        try:
+            reply = self._state.remote.request("clean", {"keep": keep})
+        except ElastiClusterError as error:
+            return Jobs.unknown(error.message), []
+        return _count_jobs(reply["others"]), [reply["directory"]]
+
+
+def _count_jobs(others: int) -> Jobs:
+    return Jobs("other jobs are still using it" if others else "")

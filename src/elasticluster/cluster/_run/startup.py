@@ -1,0 +1,146 @@
+"""Start or resume the cluster of a run, and store the run with it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from elasticluster._util.hints import CommandLine
+from elasticluster.cluster import _managed
+from elasticluster.cluster._cleanup import can_pause
+from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._managed.control import read_service_status
+from elasticluster.cluster._run.cleanup import Cleanup
+from elasticluster.cluster._run.record import list_runs
+from elasticluster.cluster._run.state import RunState
+from elasticluster.cluster._workflows.base import Plan
+from elasticluster.cluster._workflows.hosts import HostChanges
+from elasticluster.cluster._workflows.start import Start
+from elasticluster.engine.hosts.footprint import HostProvider
+from elasticluster.engine.inspection.status import was_set_up
+from elasticluster.engine.scaling.service import ServiceState
+from elasticluster.exceptions import ClusterError, ClusterSizeError, ElastiClusterError
+from elasticluster.model import ClusterRecord, Report, Verdict
+
+_IDLE_SECONDS = 1800
+
+
+class Startup:
+    """Makes sure that a run's cluster is up.
+
+    Attributes:
+        log_path: the log of the last attempt to start or resume the cluster, if any.
+    """
+
+    def __init__(self, state: RunState, cleanup: Cleanup) -> None:
+        self._state, self._cleanup = state, cleanup
+        self._plan: Plan | None = None
+        self.log_path: Path | None = None
+
+    def plan(self) -> HostChanges:
+        if self._state.is_stored or not self._state.record.owns_cluster:
+            return HostChanges()
+        self._plan = self._plan or Start(self._state.handle).plan()
+        return self._plan.hosts
+
+    def prepare(self) -> bool:
+        """Make sure that the cluster is up. Return False instead if the run no longer needs it."""
+        if self._state.is_finished or self._state.record.phase == "stop":
+            return False
+        if self._state.record.phase == "start":
+            self._start()
+        self.connect()
+        return True
+
+    def _start(self) -> None:
+        state, handle = self._state, self._state.handle
+        try:
+            if state.is_stored:
+                with state.lock():
+                    report = self._bring_up(Plan(draft=Draft(handle)))
+            else:
+                report = self._create_cluster()
+        except ElastiClusterError:
+            self._cleanup.abandon_after_error()
+            raise
+        if report.verdict is Verdict.NOT_READY:
+            self._cleanup.abandon_after_error()
+            failures = "".join(f"\n  {name}: {failure}" for name, failure in report.lost.items())
+            raise ClusterSizeError(f"Cluster `{handle.name}` did not start: {report.error}.{failures}")
+        state.is_connected = True
+        state.save(phase="upload")
+
+    def _create_cluster(self) -> Report:
+        """Start a new cluster, whose first record already includes this run and an idle limit."""
+        state = self._state
+        plan = self._plan or Start(state.handle).plan()
+        record = replace(plan.draft.record, runs=(state.record,))
+        if can_pause(state.handle):
+            record = _with_idle_limit(record)
+        elif not isinstance(state.handle.cloud_provider, HostProvider):
+            state.warn("This cluster cannot pause when idle, so it is billed until it is destroyed.")
+        self._announce()
+        try:
+            return self._bring_up(replace(plan, draft=plan.draft.with_record(record)))
+        finally:
+            state.is_stored = state.is_pending()
+
+    def _bring_up(self, plan: Plan) -> Report:
+        workflow = Start(self._state.handle, apply_edits=False)
+        try:
+            return workflow.apply(plan)
+        finally:
+            self.log_path = workflow.log_path
+
+    def connect(self) -> None:
+        """Make sure that the cluster is up, resuming it if the run created it, and store a new run."""
+        state, handle = self._state, self._state.handle
+        if state.is_connected:
+            return
+        with state.lock():
+            if any(run.phase == "stop" for run in list_runs(handle.record)):
+                raise ClusterError(f"Cluster `{handle.name}` is being destroyed by the run that created it.")
+            handle.cluster.update()
+            record = handle.record
+            is_up = handle.cluster.get_node_by_name(state.remote.master).record.usable and was_set_up(record)
+            if state.record.owns_cluster and (record.paused or not is_up or not record.ready):
+                state.tell(f"Resuming cluster `{handle.name}` …")
+                report = self._bring_up(Plan(draft=Draft(handle)))
+                if error := report.error:  # fetching needs only the master
+                    state.warn(error)
+            elif not is_up:
+                condition, command = ("paused", "resume") if record.paused else ("not ready", "setup")
+                raise ClusterError(
+                    f"Cluster `{handle.name}` is {condition}.",
+                    hint=f"Run this first: elasticluster {command} {handle.name}",
+                )
+            elif state.record.phase in ("upload", "job"):
+                self._revive_autoscaler()
+            if not state.is_stored:
+                state.save()
+                state.is_stored = True
+                self._announce()
+        state.is_connected = True
+
+    def _revive_autoscaler(self) -> None:
+        """Restart a managed autoscaler that has died. Fetching finished results does not depend on it."""
+        service = read_service_status(self._state.handle)
+        if service and service.state is ServiceState.STOPPED:
+            try:
+                _managed.reconcile(self._state.handle)
+            except ElastiClusterError as error:
+                self._state.warn(f"Could not restart the autoscaler: {error.message}")
+
+    def _announce(self) -> None:
+        state = self._state
+        if state.record.owns_cluster and not state.record.keep:
+            state.tell(
+                f"Starting cluster `{state.record.name}`. It will be removed once the results are fetched."
+            )
+        state.tell(f"To reconnect later: {CommandLine('run', '--attach', state.record.name)}")
+
+
+def _with_idle_limit(cluster: ClusterRecord) -> ClusterRecord:
+    if cluster.limits.pause_when_idle:
+        return cluster
+    return replace(cluster, limits=replace(cluster.limits, pause_when_idle=_IDLE_SECONDS, default_idle=True))

@@ -1,0 +1,70 @@
+"""What the parts of a run share."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import replace
+from typing import Any
+
+from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.cluster._history.recorder import Recorder
+from elasticluster.cluster._run.record import list_runs, store_run
+from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._run.transfer import fetch_results
+from elasticluster.engine.events import Notice, Warned
+from elasticluster.exceptions import ClusterNotFound
+from elasticluster.model import RunRecord
+
+
+class RunState:
+    """A run's record, its agent, and how far this client has got.
+
+    Attributes:
+        is_attached: whether the run was stored before this client began.
+        is_connected: whether the cluster is known to be up.
+        is_fetching: whether fetching the results has begun and not succeeded.
+        is_finished: whether the run is no longer in the cluster's record.
+    """
+
+    def __init__(self, cluster: Cluster, record: RunRecord, *, stored: bool) -> None:
+        self.record = record
+        self.remote = Remote(cluster, record.name)
+        self.is_stored = self.is_attached = stored
+        self.is_connected = self.is_fetching = self.is_finished = False
+
+    @property
+    def handle(self) -> Handle:
+        return Handle.of(self.remote.cluster)
+
+    def lock(self) -> contextlib.AbstractContextManager[None]:
+        """Lock the cluster, which other commands may change at any time between a run's steps."""
+        return self.handle.lock(Wait.ANYONE, IfChanged.RELOAD)
+
+    def is_pending(self) -> bool:
+        try:
+            stored = self.handle.repository.store.load(self.handle.name)
+        except ClusterNotFound:
+            return False
+        return stored.uuid == self.handle.uuid and any(
+            run.name == self.record.name for run in list_runs(stored)
+        )
+
+    def save(self, **changes: Any) -> None:
+        self.record = replace(self.record, **changes)
+        store_run(self.handle, self.record)
+
+    def fetch(self) -> str:
+        self.is_fetching = True
+        digest = self.remote.retry(lambda: fetch_results(self.remote, self.record, self.handle.listener))
+        self.is_fetching = False
+        return digest
+
+    def log(self, text: str, level: str = "info") -> None:
+        Recorder(self.handle).record("command", f"run {self.record.name}: {text}", level=level)
+
+    def tell(self, text: str) -> None:
+        self.handle.listener(Notice(text))
+
+    def warn(self, text: str) -> None:
+        self.handle.listener(Warned(text))
