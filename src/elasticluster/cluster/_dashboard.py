@@ -128,14 +128,14 @@ class Publisher:
 
 def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
     """Return the node that serves the dashboard, if there is one, and its report."""
-    cluster, context = state.handle, state.context
-    node = next((page.node for page in context.setup.pages(cluster.record) if page.name == PAGE), "")
+    handle, context = state.handle, state.context
+    node = next((page.node for page in context.setup.pages(handle.record) if page.name == PAGE), "")
     if not node:
         return "", {}
-    record = context.store.load(cluster.name)  # unlike the cluster's, it follows a change in progress
-    if record.uuid != cluster.uuid:
+    record = context.store.load(handle.name)  # unlike the cluster's, it follows a change in progress
+    if record.uuid != handle.uuid:
         return "", {}
-    secrets = find_secrets(record, cluster.cloud_access)
+    secrets = find_secrets(record, handle.cloud_access)
     return node, {
         "activity": state.activity,
         "detail": _clean(state.detail, secrets),
@@ -144,7 +144,7 @@ def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
         "waiting": [_clean(line, secrets) for line in _explain_waits(state)[:_MAX_LINES]],
         "events": [
             {"time": event.time, "level": event.level, "message": _clean(event.message, secrets)}
-            for event in _read_events(cluster.history)
+            for event in _read_events(handle.history)
         ],
         "cost": _describe_cost(record, context.wall_time()),
     }
