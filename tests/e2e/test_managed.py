@@ -1,6 +1,7 @@
 """A cluster with `autoscaler=managed` follows its queue while nothing runs on the user's computer."""
 
 import json
+import time
 
 import pytest
 from tests.support.e2e.managed import NAME, managed_cluster
@@ -17,6 +18,7 @@ def watch_status(cluster, *, ready):
     states = set()
 
     def has_settled():
+        time.sleep(2)  # leave the processor to the nodes
         status = json.loads(result.stdout) if (result := cluster.run("status", "--json", NAME)).stdout else {}
         assert result.returncode == 0, status.get("problems", result.stderr)
         states.add(status["state"])

@@ -70,7 +70,10 @@ def ids(user, cluster="slurm"):
 def wait_for(look, seconds=120):
     """Poll `look` and return its first truthy result."""
     deadline = time.monotonic() + seconds
-    while not (found := look()):
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
-    return found
+    while True:
+        started = time.monotonic()
+        if found := look():
+            return found
+        now = time.monotonic()
+        assert now < deadline
+        time.sleep(0.05 + min(2 * (now - started), 1))  # an expensive poll slows down what it waits for
