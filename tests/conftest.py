@@ -1,5 +1,7 @@
 """Settings and fixtures for all tests. Groups and prerequisites are in harness/levels.py."""
 
+import functools
+import gettext
 import os
 import socket
 from collections.abc import Iterator
@@ -14,6 +16,7 @@ os.environ["NO_GCE_CHECK"] = "true"
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
 
 cache_service_descriptions()
+gettext.find = functools.cache(gettext.find)  # argparse searches the disk for each of its phrases
 
 # Tests that are about the image cache set `image_cache_gb`, which takes precedence.
 os.environ["ELASTICLUSTER_IMAGE_CACHE_GB"] = "0"

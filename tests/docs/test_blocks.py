@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import os
 import re
 from pathlib import Path
 
 import pytest
 from tests.support.docs.blocks import CLAIMS, MANUAL, NEEDS_ARGUMENT, ROOT, Block, blocks_of, claiming
 from tests.support.docs.reader import Reader
+from tests.support.fork_server import build_cli_command
 
 from elasticluster.config.default import deploy_default
 
@@ -67,7 +69,7 @@ def test_configuration_blocks_are_valid(block: Block, tmp_path: Path) -> None:
     reader.configure("block", block.text)
     (tmp_path / ".ssh").mkdir()
     reader.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(tmp_path / ".ssh/id_ed25519"))
-    done = reader.run("elasticluster", "config", "check")
+    done = reader.run(*build_cli_command(os.environ), "config", "check")
     assert done.returncode == 0, done.stdout
 
 

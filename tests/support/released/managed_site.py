@@ -61,6 +61,9 @@ def extract_package(commit, directory):
         with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
             tar.extraction_filter = getattr(tarfile, "data_filter", None)
             tar.extractall(directory)  # noqa: S202 - our own source
+        # The frontend cannot cache bytecode on its read-only mount.
+        importer = [sys.executable, "-E", "-c", "import elasticluster.state.server"]
+        subprocess.run(importer, cwd=directory, check=True)
         return directory / "elasticluster"
     return None
 
