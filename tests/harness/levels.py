@@ -112,12 +112,20 @@ REQUIRES = {
     "iproute": _select_e2e("engine_restart"),
 }
 
-# Parallel runs start with these files, so that no worker ends up running a long one alone.
+# Parallel runs take the files in this order, so that no worker ends up running a long one alone.
 START_FIRST = [
-    *_select_e2e("machine*", "hadoop", "lifecycle", "managed"),
+    *_select_e2e("machine*", "lifecycle", "limits", "managed"),
     "docs/test_tour.py",
+    *_select_e2e("gridengine", "htcondor", "glusterfs", "ipython", "slurm"),
+    *_select_e2e("hadoop"),  # long, but too heavy to run while the virtual machines start
     "e2e/*",
-    "*openstack*",
+    # One worker waits for OpenStack to start, while the others have work that does not need it.
+    "contract/providers/openstack/test_provider.py",
+    "docs/test_python_guide.py",
+    "contract/playbooks/*",
+    "contract/setup/*",
+    "contract/test_cloud_provider*",
+    "scenario/test_volumes.py",
 ]
 
 
