@@ -53,7 +53,6 @@ def world(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     with create_world("fake", tmp_path) as world:
         world.ok("list")  # writes the configuration
-        monkeypatch.setattr(_access, "presents_pinned_key", lambda _: True)
         yield world
         monkeypatch.undo()  # before the world restores what both have patched
 

@@ -66,7 +66,6 @@ def world(tmp_path, monkeypatch):
         world._patch.setattr(Remote, "_build_command", lambda _: [*command])
         script = ("frontend001", tmp_path / "job.py")
         world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: script)
-        world._patch.setattr(_access, "presents_pinned_key", lambda _: True)
         set_scheduler(world)
         yield world
 

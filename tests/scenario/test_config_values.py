@@ -87,7 +87,7 @@ def isolate(patch, world):
     patch.setattr(subprocess.Popen, "_execute_child", refuse)
     patch.setattr(os, "execvpe", refuse)
     patch.setattr(Node, "connect", lambda *_args, **_kwargs: None)
-    patch.setattr("elasticluster.ssh.probe._scan_for_pinned_key", lambda _target: True)
+    patch.setattr("elasticluster.ssh.runner.Runner.presents_pinned_key", lambda *_: True)
     patch.setenv("BLANK", " ")
     patch.setenv("NOT_UTF8", os.fsdecode(b"\xff"))
     patch.chdir(world.directory)

@@ -60,7 +60,6 @@ def test_with_block_of_a_copy_does_not_destroy_the_cluster(world):
 @pytest.mark.parametrize("repeated", [False, True])
 def test_failed_download_in_another_process_keeps_the_cluster_unless_repeated(world, where, repeated):
     copy_files = Mock(side_effect=ClusterError("no space left"))
-    world._patch.setattr(_access, "reach", lambda handle, _: handle.cluster.get_ssh_to_node())
     world._patch.setattr(_access, "copy_files", copy_files)
 
     def download(cluster):

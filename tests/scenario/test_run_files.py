@@ -140,7 +140,6 @@ def test_unreadable_result_behind_a_link_keeps_the_cluster(world):
 
 def test_incomplete_download_keeps_the_cluster_of_a_with_block(world):
     world.ok("list")  # writes the configuration
-    world._patch.setattr(_access, "presents_pinned_key", lambda _: True)
     world._patch.setattr(_access, "copy_files", Mock(return_value=False))
     with pytest.warns(ClusterKeptWarning, match="download of out"), elasticluster.start("a") as cluster:
         cluster.download("out")

@@ -120,7 +120,8 @@ def unstarted(world, tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(Cluster, "cloud_provider", world.cloud)
     monkeypatch.setattr(Draft, "cloud_provider", world.cloud)
     monkeypatch.setattr(
-        "elasticluster.ssh.probe.presents_pinned_key", lambda target: target.name not in world.network.deaf
+        "elasticluster.ssh.runner.Runner.presents_pinned_key",
+        lambda _, target: target.name not in world.network.deaf,
     )
     monkeypatch.setattr("sys.stdin", io.StringIO())
     return Lab(world, tmp_path, capsys)

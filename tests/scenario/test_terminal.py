@@ -34,7 +34,7 @@ class Terminal(io.StringIO):
 
 @pytest.fixture
 def world(tmp_path, monkeypatch):
-    monkeypatch.setattr("elasticluster.ssh.probe.presents_pinned_key", lambda _target: False)
+    monkeypatch.setattr("elasticluster.ssh.runner.Runner.presents_pinned_key", lambda *_: False)
     monkeypatch.setattr(Node, "connect", lambda _node: None)
     monkeypatch.setattr(os, "execvpe", lambda *args: pytest.fail(f"tried to run {args[0]}"))
     with create_world("fake", tmp_path) as world:

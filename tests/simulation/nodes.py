@@ -14,8 +14,8 @@ from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand, runner, usage
-from elasticluster.ssh import probe as ssh_probe
 from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
 
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
 
@@ -79,7 +79,7 @@ class Nodes:
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
         patch.setattr(runner, "_run_ansible", reject_playbook)
-        patch.setattr(ssh_probe, "_scan_for_pinned_key", lambda _target: False)
+        patch.setattr(Runner, "presents_pinned_key", lambda *_: False)
         patch.setattr(subprocess.Popen, "__init__", reject_openssh(subprocess.Popen.__init__))
 
     def output(self, target, command, seconds):

@@ -15,6 +15,7 @@ from tests.simulation.world import KILLED, print_event
 import elasticluster
 from elasticluster.cluster import _access
 from elasticluster.exceptions import ClusterError
+from elasticluster.ssh.errors import UnreachableError
 
 HOUR = 3600
 TURNS = [
@@ -485,7 +486,9 @@ class Semester(Sequence):
         self.inject_faults("node copy", "node copy", "node scheduler", "node flush")
         cluster.download("/scratch/out" if in_scratch else "out", script.results)
 
-    def _download(self, _cluster, _sources, destination, **_options):
+    def _download(self, _cluster, _sources, destination, *, host, **_options):
+        if not self.site.answers(host.instance_id):
+            raise UnreachableError(host.name, "did not respond")
         self.site.call("node copy", lambda: None, ClusterError)
         Path(destination).touch()
 

@@ -26,8 +26,8 @@ from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import Failure, InstanceState, Layer, Price, ProbeResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.providers.common.errors import NoAnswerError
-from elasticluster.ssh import probe
 from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
 
 PRICES = {"small": 1.0, "large": 3.0}
 RUNNING, STOPPED, TERMINATED = InstanceState.RUNNING, InstanceState.STOPPED, InstanceState.TERMINATED
@@ -236,7 +236,7 @@ class Site:
         patch.setattr(self.nodes, "is_up", self.is_running)
         patch.setattr(ParamikoProber, "output", self._output)
         patch.setattr(ParamikoProber, "probe", self._probe)
-        patch.setattr(probe, "_scan_for_pinned_key", lambda target: self.answers(target.instance_id))
+        patch.setattr(Runner, "presents_pinned_key", lambda _, target: self.answers(target.instance_id))
         patch.setattr(frontend, "send", self._make_fallible("node installer", frontend.send, ReadinessError))
         patch.setattr(_Channel, "send", self._make_fallible("node store", _Channel.send, DisconnectedError))
         patch.setattr(self.nodes, "has_controller", self._has_controller)

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -11,27 +12,25 @@ from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster._copy import copy_files
 from elasticluster.playbooks.run import copier
 from elasticluster.ssh import copy
+from elasticluster.ssh.runner import Runner
+
+_runner = Runner()  # shared, to save a login for each test
 
 
 class Copy:
     """Copies paths in the current directory, in one direction."""
 
     def __init__(self, server, *, upload, rsync):
-        Path("known_hosts").write_text(f"compute001 {server.host_key}\n")
         self.upload, self.rsync, self.events = upload, rsync, []
-        node = SimpleNamespace(preferred_ip="127.0.0.1", ssh_target=server.target)
-        self.cluster = SimpleNamespace(
-            get_ssh_to_node=lambda _: node,
-            known_hosts_file=str(Path("known_hosts").resolve()),
-            listener=self.events.append,
-        )
+        self.cluster = SimpleNamespace(runner=_runner, listener=self.events.append)
+        self._copy = partial(copy_files, self.cluster, host=server.pinned(), upload=upload)
 
     def __call__(self, *paths, exclude=()):
         return self.as_typed(*(f"{Path.cwd()}/{path}" for path in paths), exclude=exclude)
 
     def as_typed(self, *paths, exclude=()):
         self.events.clear()
-        return copy_files(self.cluster, paths[:-1], paths[-1], upload=self.upload, exclude=exclude)
+        return self._copy(paths[:-1], paths[-1], exclude=exclude)
 
     def read(self, kind):
         return "\n".join(event.text for event in self.events if isinstance(event, kind))

@@ -107,7 +107,7 @@ def build_ssh_argv(
     if target.via and gateway_settings is not None:
         proxy = build_proxy_command(target.via, known_hosts, gateway_settings)
         extra_settings = {**extra_settings, "ProxyCommand": proxy}
-    argv = build_ssh_options(target, known_hosts, extra_settings, given, program)
+    argv = build_ssh_options(target, known_hosts, extra_settings, given, program or "ssh")
     return [*argv, destination(target), *([command.encode()] if command else [])]
 
 

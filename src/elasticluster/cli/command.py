@@ -94,17 +94,19 @@ class AbstractCommand(ABC):
                 write_known_hosts(cluster.repository.store.load(name), path)  # unless locked or read-only
         return cluster
 
-    def entrance(self, cluster: Cluster, wanted: str | None) -> Node:
-        """Return the node to log in to, by default the frontend.
+    def entrance(self, cluster: Cluster, wanted: str | None, *, keepalive: bool = True) -> Node:
+        """Return the node to log in to, by default the frontend, and leave the cluster's runner connected.
 
         Addresses are refreshed from the cloud only if the stored address does not respond with the pinned
         host key.
         """
+        from elasticluster.cluster._handle import Handle
         from elasticluster.model import NodeState
-        from elasticluster.ssh.probe import presents_pinned_key
+        from elasticluster.ssh.runner import Runner
 
         node = cluster.get_ssh_to_node(wanted)
-        if not (node.preferred_ip and presents_pinned_key(node.ssh_target())):
+        runner = Handle.of(cluster).runner = Runner(interactive=True, keepalive=keepalive)
+        if not (node.preferred_ip and runner.presents_pinned_key(node.ssh_target())):
             try:
                 cluster.update()
             except ClusterLocked as error:

@@ -36,16 +36,19 @@ class CopyFiles(Command):
     def execute(self) -> int:
         from elasticluster.cli.progress import print_event
         from elasticluster.cluster._copy import copy_files
+        from elasticluster.cluster._handle import Handle
 
         if self.params.output == "-":
             raise UsageError("`cp` cannot write to standard output.", hint="For a file of that name, use ./-")
         locations = [_parse_location(text) for text in (*self.params.file, self.params.output)]
         cluster = self.load(_find_cluster(locations))
-        node = self.entrance(cluster, self.params.node)
+        host = self.entrance(cluster, self.params.node).ssh_target()
         cluster.listener = partial(print_event, self.params.verbose)
         *sources, destination = (path for _, path in locations)
         upload = bool(locations[-1][0])
-        copy_files(cluster, sources, destination, upload=upload, exclude=self.params.exclude, node=node.name)
+        copy_files(
+            Handle.of(cluster), sources, destination, host=host, upload=upload, exclude=self.params.exclude
+        )
         return 0
 
 

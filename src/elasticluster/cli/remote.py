@@ -49,13 +49,17 @@ class _RemoteCommand(Command):
     def execute(self) -> int:
         """Replace this process with ``ssh`` or ``sftp``."""
         from elasticluster._util.openssh import ENVIRONMENT
+        from elasticluster.cluster._handle import Handle
         from elasticluster.ssh.client import sftp_command, ssh_command
 
         self.needs_current_record = bool(self.params.node)  # the autoscaler never changes the login node
         cluster = self.load(self.params.cluster)
-        node = self.entrance(cluster, self.params.node)
+        node = self.entrance(cluster, self.params.node, keepalive=False)  # a shell survives an outage
         command = ssh_command if self.name == "ssh" else partial(sftp_command, batch=not sys.stdin.isatty())
-        argv = command(node.ssh_target(), cluster.known_hosts_file, self.params.rest)
+        with Handle.of(cluster).runner as runner:
+            argv = command(
+                node.ssh_target(), cluster.known_hosts_file, self.params.rest, reuse=runner.hand_over
+            )
         try:
             os.execvpe(argv[0], argv, {**os.environ, **ENVIRONMENT})  # noqa: S606 - exec preserves signals and the exit code
         except OSError as exc:

@@ -7,6 +7,7 @@ import os
 import subprocess
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any, TypeAlias
@@ -15,14 +16,11 @@ from elasticluster._util.hints import use_options
 from elasticluster.cluster._arguments import parse_command, parse_timeout
 from elasticluster.cluster._copy import copy_files, list_paths
 from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._node import Node
 from elasticluster.cluster._progress import Progress
+from elasticluster.cluster._reach import use_node
 from elasticluster.engine.events import Listener
-from elasticluster.exceptions import ElastiClusterError, ReadinessError
-from elasticluster.model import NodeState
-from elasticluster.ssh.execute import execute
-from elasticluster.ssh.hostkeys import lacks_pinned_keys
-from elasticluster.ssh.probe import presents_pinned_key
+from elasticluster.exceptions import ElastiClusterError, UsageError
+from elasticluster.ssh.execute import Request, execute
 
 StrPath: TypeAlias = str | os.PathLike[str]
 
@@ -53,25 +51,50 @@ class JobResult:
 
 
 def run_command(
-    handle: Handle,
-    command: str | Sequence[StrPath | float],
-    *,
-    input: str | bytes | None,  # noqa: A002 - as in subprocess.run
-    timeout: float | None,
-    check: bool,
-    node: str | None,
-) -> subprocess.CompletedProcess[str]:
-    parsed = parse_command(command)
-    seconds = None if timeout is None else parse_timeout("timeout", timeout)
-    stdin = input.encode(errors="surrogateescape") if isinstance(input, str) else input or b""
-    target = reach(handle, node).ssh_target()
-    result = execute(target, handle.known_hosts_file, parsed, stdin=stdin, timeout=seconds)
+    handle: Handle, request: Request, *, check: bool, node: str | None
+) -> subprocess.CompletedProcess[Any]:
+    name, result = use_node(
+        handle, node, lambda target: (target.name, execute(handle.runner, target, request))
+    )
     if check and result.returncode:
-        error = subprocess.CalledProcessError(result.returncode, parsed, result.stdout, result.stderr)
-        if result.stderr.strip():
-            error.add_note(f"Standard error on {target.name}:\n{result.stderr.rstrip()[-_NOTE_LENGTH:]}")
+        error = subprocess.CalledProcessError(result.returncode, result.args, result.stdout, result.stderr)
+        end = (result.stderr or "").rstrip()[-_NOTE_LENGTH:]
+        if end:
+            data = end.encode(errors="replace") if isinstance(end, str) else end
+            error.add_note(f"Standard error on {name}:\n{data.decode(errors='replace')}")
         raise error
     return result
+
+
+def build_request(
+    command: str | Sequence[StrPath | float],
+    data: str | bytes | None,
+    timeout: float | None,
+    cwd: StrPath | None,
+    **output: Any,
+) -> Request:
+    """Validate the arguments of :meth:`Cluster.exec`, so that no error comes after the command has run."""
+    directory = os.fspath(cwd) if isinstance(cwd, os.PathLike) else cwd
+    if not isinstance(directory, str | None) or "\0" in (directory or ""):
+        raise UsageError(f"Invalid `cwd` {cwd!r}; expected a path on the node.")
+    try:
+        stdin = (
+            data.encode(errors="surrogateescape") if isinstance(data, str) else bytes(memoryview(data or b""))
+        )
+    except (TypeError, UnicodeError) as error:
+        raise UsageError(f"Invalid `input`; expected a string or bytes: {error}.") from error
+    try:
+        b"\xff".decode(errors=output["errors"])
+    except (LookupError, TypeError) as error:
+        raise UsageError(
+            f"Invalid `errors` {output['errors']!r}; expected a name such as 'strict'."
+        ) from error
+    except UnicodeError:
+        pass
+    seconds = None if timeout is None else parse_timeout("timeout", timeout)
+    return Request(
+        command=parse_command(command), stdin=stdin, timeout=seconds, cwd=directory or "", **output
+    )
 
 
 def upload(
@@ -83,8 +106,10 @@ def upload(
     node: str | None,
 ) -> None:
     sources = [*map(_expand_user, list_paths(source))]
-    copy_files(
-        handle.cluster, sources, destination, upload=True, exclude=exclude, node=reach(handle, node).name
+    use_node(
+        handle,
+        node,
+        lambda host: copy_files(handle, sources, destination, host=host, upload=True, exclude=exclude),
     )
 
 
@@ -98,8 +123,8 @@ def download(
 ) -> None:
     sources = list_paths(source)
     handle.block.note_download(node, sources, complete=False)
-    host, target = reach(handle, node).name, _expand_user(destination)
-    if copy_files(handle.cluster, sources, target, upload=False, exclude=exclude, node=host) is not False:
+    copy = partial(copy_files, handle, sources, _expand_user(destination), upload=False, exclude=exclude)
+    if use_node(handle, node, lambda host: copy(host=host)) is not False:
         handle.block.note_download(node, sources, complete=True)
 
 
@@ -126,21 +151,6 @@ def run_job(handle: Handle, script: str | Path, args: Sequence[StrPath | float],
         stdout=stdout.text,
         stderr=stderr.text,
     )
-
-
-def reach(handle: Handle, wanted: str | None) -> Node:
-    """Return a node to log in to. The cloud is queried only if its stored address does not respond."""
-    handle.reload(keep_edits=True)
-    node = handle.cluster.get_ssh_to_node(wanted)
-    stale = not node.preferred_ip or lacks_pinned_keys(handle.record, handle.known_hosts_file)
-    if stale or not presents_pinned_key(node.ssh_target()):
-        handle.cluster.update()
-    if node.record.state is NodeState.PAUSED:
-        raise ReadinessError(f"Cluster '{handle.name}' is paused.", hint="Call resume(setup=True) first.")
-    if not node.preferred_ip:
-        reason = f": {node.record.failure}" if node.record.failure else ""
-        raise ReadinessError(f"Node {node.name} has no address{reason}.")
-    return node
 
 
 class _Capture:

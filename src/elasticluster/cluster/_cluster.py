@@ -712,25 +712,36 @@ class Cluster(DictAccessMixin):
         timeout: float | None = None,
         check: bool = True,
         node: str | None = None,
-    ) -> subprocess.CompletedProcess[str]:
-        """Run a command in the login user's home directory, and return its exit code and output as text.
+        cwd: StrPath | None = None,
+        text: bool = True,
+        errors: str = "replace",
+        capture_output: bool = True,
+    ) -> subprocess.CompletedProcess[Any]:
+        """Run a command on a node, and return its exit code and output. Calls share a connection.
 
         Args:
             command: a string for the login shell, or a list of a program and its arguments, which no shell
                 interprets.
             input: the command's standard input; empty by default.
-            timeout: seconds after which the command is terminated, as it is on ``KeyboardInterrupt``.
+            timeout: seconds after which everything that the command has started is terminated, as it is on
+                Ctrl-C.
             check: raise an error if the exit code is not 0. As with ``ssh``, a lost connection gives 255.
             node: a node's name or kind; the frontend by default.
+            cwd: the working directory, relative to the login user's home directory.
+            text: decode the output as UTF-8, instead of returning bytes.
+            errors: how to decode invalid bytes; ``"surrogateescape"`` keeps file names usable.
+            capture_output: return the output, instead of printing it as it arrives.
 
         Raises:
             subprocess.CalledProcessError: the command failed, and `check` is set.
             subprocess.TimeoutExpired: the command did not finish in time.
-            ReadinessError: the node is paused or unreachable.
+            OSError: `cwd` cannot be entered.
+            ReadinessError: the node is paused or unreachable, so the command has not started.
         """
-        return _access.run_command(
-            self._handle, command, input=input, timeout=timeout, check=check, node=node
+        request = _access.build_request(
+            command, input, timeout, cwd, text=text, errors=errors, capture_output=capture_output
         )
+        return _access.run_command(self._handle, request, check=check, node=node)
 
     def upload(
         self,

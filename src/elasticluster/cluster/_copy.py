@@ -6,20 +6,21 @@ import os
 from collections.abc import Sequence
 from typing import TypeAlias
 
-from elasticluster.cluster._handle import Handle, Owner
-from elasticluster.exceptions import ReadinessError, UsageError
+from elasticluster.cluster._handle import Handle
+from elasticluster.exceptions import UsageError
+from elasticluster.model import SshTarget
 
 _Path: TypeAlias = str | os.PathLike[str]
 
 
 def copy_files(
-    cluster: Owner,
+    handle: Handle,
     sources: _Path | Sequence[_Path],
     destination: _Path,
     *,
+    host: SshTarget,
     upload: bool,
     exclude: str | Sequence[str] = (),
-    node: str | None = None,
 ) -> bool:
     """Copy files and directories, creating missing directories. Progress goes to the cluster's listener.
 
@@ -29,7 +30,6 @@ def copy_files(
         destination: a directory, or the new name of a single file that is not given as a pattern. Remote
             paths start in the home directory.
         exclude: patterns in ``.gitignore`` syntax. Uploads also apply ``.elasticlusterignore`` files.
-        node: a node's name or kind; the frontend by default.
 
     Returns:
         False, after a warning, if the copy may be incomplete, for example because files kept changing.
@@ -46,11 +46,7 @@ def copy_files(
         raise UsageError(
             f"Cannot copy {paths!r} to {target!r}; expected at least one source, and valid paths."
         )
-    host = cluster.get_ssh_to_node(node)
-    if not host.preferred_ip:
-        raise ReadinessError(f"Node {host.name} has no address.")
-    handle = Handle.of(cluster)
-    copier = Copier(host.ssh_target(), handle.known_hosts_file, handle.listener, upload=upload)
+    copier = Copier(handle.runner, host, handle.listener, upload=upload)
     return copier.copy(paths, target, [exclude] if isinstance(exclude, str) else exclude)
 
 

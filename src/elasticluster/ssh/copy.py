@@ -12,22 +12,24 @@ import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import IO, Any, NamedTuple, TypeAlias
+from typing import IO, Any, NamedTuple, NotRequired, TypeAlias, TypedDict, TypeVar
 
-from elasticluster._util.openssh import ENVIRONMENT, connection_options, destination
-from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster._util.openssh import ENVIRONMENT
+from elasticluster._util.remote import RemoteCommand, build_script_argv
+from elasticluster._util.replies import Line, decode_reply, reject_reply
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import Meter, format_files
-from elasticluster.exceptions import ClusterError, ReadinessError, UnsupportedError, UsageError
+from elasticluster.exceptions import ClusterError, UsageError
 from elasticluster.model import SshTarget
 from elasticluster.naming import printable
-from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
 from elasticluster.playbooks.run import copier
 from elasticluster.playbooks.run.copier import Target
 from elasticluster.playbooks.run.selection import Omissions, Rule, Selection
 from elasticluster.playbooks.run.sources import Listing, list_sources
 from elasticluster.playbooks.run.spelling import Expander, SpellingError
 from elasticluster.playbooks.run.tree import Entry, hash_files, send_files
+from elasticluster.ssh.entries import CheckedEntry
+from elasticluster.ssh.errors import RemoteError
 from elasticluster.ssh.exclusions import (
     IgnoreFiles,
     compile_patterns,
@@ -35,21 +37,26 @@ from elasticluster.ssh.exclusions import (
     report_changes,
     report_omissions,
 )
+from elasticluster.ssh.runner import Runner, Session
 
+T = TypeVar("T")
 _Transfer: TypeAlias = Callable[[IO[bytes]], object]
 
-_SETTINGS = {"ConnectTimeout": "10", "ServerAliveInterval": "15"}
+_SILENCE = 900  # seconds; listing a large tree or opening a file in a bucket can take minutes
+_SLOWEST_HASHING = 10**6  # bytes per second
+_MAX_REPLY = 2**30  # bytes; a listing takes about 200 for each file
 _SSH_FAILED, _NOT_FOUND, _RSYNC_INCOMPLETE, _RSYNC_VANISHED = 255, 127, 23, 24
 _PASSES = 2  # the second copies what changed during the first
 _SLOW_COMPARISON = 10**8  # bytes
 _GRACE_SECONDS = 5  # for rsync to save a partial file
+_REQUEST = "the copy's `{}` request"
 _RESUME = "Once that is fixed, repeat the copy to resume it."
 _ESCAPE = "To use a special character in a name, put a backslash before it."
 _PARTIAL_DIRECTORY = ".elasticluster-partial"
 # Without --perms, a replaced file keeps its permissions.
 _RSYNC_OPTIONS = (
     "--copy-links --executability --times --ignore-times --protect-args --no-human-readable --info=progress2 "
-    f"--partial-dir={_PARTIAL_DIRECTORY}"
+    f"--partial-dir={_PARTIAL_DIRECTORY} --timeout={_SILENCE}"
 )
 
 
@@ -65,12 +72,37 @@ class _File(NamedTuple):
         return str(Path("/", self.base, self.entry.path))
 
 
+class _Reply(TypedDict):
+    """The fields that any reply may have. A request that fails has no others."""
+
+    rsync: NotRequired[bool]
+    rejected: NotRequired[Line]
+
+
+class _Listed(TypedDict):
+    listing: list[tuple[str, CheckedEntry]]
+    omissions: Omissions
+    single: bool
+
+
+class _Prepared(TypedDict):
+    targets: list[Target]
+    links: dict[str, str]
+
+
+class _Hashed(TypedDict):
+    digests: list[str]
+
+
+class _Received(TypedDict):
+    skipped: dict[str, Line]
+
+
 class Copier:
     """Copies files to one node, or from it. Relative paths on the node start in its home."""
 
-    def __init__(self, target: SshTarget, known_hosts: str, listener: Listener, *, upload: bool) -> None:
-        self._target, self._listener, self._upload = target, listener, upload
-        self._ssh = ["ssh", *connection_options(target, known_hosts, _SETTINGS)]
+    def __init__(self, runner: Runner, target: SshTarget, listener: Listener, *, upload: bool) -> None:
+        self._runner, self._target, self._listener, self._upload = runner, target, listener, upload
         self._has_rsync = self._rsync_skipped_files = self._has_transferred = False
 
     def copy(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> bool:
@@ -133,20 +165,22 @@ class Copier:
             raise
 
     def _list_remote(self, sources: Sequence[str], rules: Sequence[Rule], *, missing_ok: bool) -> Listing:
-        reply = self._request(
-            "list", {"sources": [*map(_strip_home, sources)], "rules": rules, "missing_ok": missing_ok}
-        )
-        entries = {Entry(*entry): base for base, entry in reply["listing"]}
+        args = {"sources": [*map(_strip_home, sources)], "rules": rules, "missing_ok": missing_ok}
+        reply = self._request(_Listed, "list", args)
+        entries = {entry: base for base, entry in reply["listing"]}
         self._validate([*entries])
-        return Listing(entries, Omissions(*reply["omissions"]), reply["single"])
+        return Listing(entries, reply["omissions"], reply["single"])
 
     def _copy_entries(self, bases: Mapping[Entry, str], target: str, *, single: bool) -> dict[str, str]:
         """Copy the entries that the receiver lacks. Return the skipped ones, as `copier.receive` does."""
         entries = [*bases]
         if self._upload:
             args = {"destination": _strip_home(target), "entries": entries, "single": single}
-            reply = self._request("prepare", args)
-            targets, links = [*map(Target._make, reply["targets"])], reply["links"]
+            reply = self._request(_Prepared, "prepare", args)
+            targets, links = reply["targets"], reply["links"]
+            for position, offset in ((file.position, file.offset) for file in targets):
+                if not (0 <= position < len(entries) and 0 <= offset <= entries[position].size):
+                    raise self._reject("prepare", "a position or an offset is out of range")
         else:
             targets, links = copier.prepare(target, entries, single=single)
         self._report_replaced_links(links, {file.path for file in targets})
@@ -175,7 +209,15 @@ class Copier:
             targets = [(file.target.held, file.target.offset) for file in held]
             local, remote = (sources, targets) if self._upload else (targets, sources)
             ours: list[str] = []
-            reply = self._request("hash", {"files": remote}, write=lambda _: ours.extend(hash_files(local)))
+            reply = self._request(
+                _Hashed,
+                "hash",
+                {"files": remote},
+                write=lambda _: ours.extend(hash_files(local)),
+                silence=_SILENCE + total // _SLOWEST_HASHING,
+            )
+            if len(reply["digests"]) != len(held):
+                raise self._reject("hash", f"expected {len(held)} digests")
             digests = zip(held, ours, reply["digests"], strict=True)
             different = {file for file, digest, other in digests if not digest or digest != other}
         return [
@@ -209,12 +251,15 @@ class Copier:
         pairs = [(file.target, file.entry) for file in files]
         if self._upload:
             reply = self._request(
-                "receive", {"files": pairs}, write=lambda s: send_files(ranges, meter.watch(s))
+                _Received, "receive", {"files": pairs}, write=lambda s: send_files(ranges, meter.watch(s))
             )
-            return dict(reply["skipped"])
+            return reply["skipped"]
         skipped: dict[str, str] = {}
         self._request(
-            "send", {"ranges": ranges}, read=lambda s: skipped.update(copier.receive(pairs, meter.watch(s)))
+            _Reply,
+            "send",
+            {"ranges": ranges},
+            read=lambda s: skipped.update(copier.receive(pairs, meter.watch(s))),
         )
         return skipped
 
@@ -238,9 +283,13 @@ class Copier:
 
     def _run_rsync(self, paths: Sequence[str], files: Sequence[_File], meter: Meter) -> bool:
         """Return whether rsync copied every file."""
-        shell = " ".join("'" + word.replace("'", "''") + "'" for word in self._ssh)  # rsync's own quoting
-        command = ["rsync", *_RSYNC_OPTIONS.split(), "--rsh", shell, *paths]
-        with tempfile.TemporaryFile() as names, tempfile.TemporaryFile() as errors:
+        with (
+            self._runner.connect(self._target) as master,
+            tempfile.TemporaryFile() as names,
+            tempfile.TemporaryFile() as errors,
+        ):
+            words = ("'" + word.replace("'", "''") + "'" for word in master.build_client_argv())
+            command = ["rsync", *_RSYNC_OPTIONS.split(), "--rsh", " ".join(words), *paths]  # its own quoting
             names.writelines(os.fsencode(f"{base}/./{entry.path}\0") for base, entry, _ in files)
             names.seek(0)
             with _start(command, names, errors) as process:
@@ -248,48 +297,46 @@ class Copier:
                     if counts := re.findall(rb"\r *(\d+) +\d+%", output):
                         meter.update(int(counts[-1]))
                 if (status := process.wait()) not in (0, _RSYNC_INCOMPLETE, _RSYNC_VANISHED):
-                    raise _create_error(f"The copy failed: {_read_errors(errors)}", status, _RESUME)
+                    errors.seek(0)
+                    reason = _format_errors(errors.read().decode(errors="replace"))
+                    raise _create_error(f"The copy failed: {reason}", status, _RESUME)
         return not status
 
     def _request(
-        self, verb: str, args: object, *, write: _Transfer | None = None, read: _Transfer | None = None
-    ) -> Any:
+        self,
+        kind: type[T],
+        verb: str,
+        args: object,
+        *,
+        write: _Transfer | None = None,
+        read: _Transfer | None = None,
+        silence: float = _SILENCE,
+    ) -> T:
         """Send one request and return the reply. `write` and `read` transfer the data that follows each."""
+        node, request = self._target.name, _REQUEST.format(verb)
         script = ["/bin/sh", "-c", 'exec "$@" "$(umask)"', "sh", *build_script_argv(Path(copier.__file__))]
-        command = [*self._ssh, destination(self._target), encode_command(script), ACTIVE_FLAG]
-        with tempfile.TemporaryFile() as errors, _start(command, subprocess.PIPE, errors) as process:
-            with contextlib.suppress(BrokenPipeError), process.stdin:  # the exit status explains it
-                process.stdin.write(json.dumps([verb, args]).encode() + b"\n")
-                if write:
-                    process.stdin.flush()  # the node works meanwhile
-                    write(process.stdin)
-            reply = None
-            for line in process.stdout:  # the login shell may print first
-                if line.startswith(copier.REPLY) and line.endswith(b"\n"):
-                    with contextlib.suppress(EOFError):
-                        if read:
-                            read(process.stdout)
-                        reply = json.loads(line.removeprefix(copier.REPLY))
-                    break
-            process.stdout.read()
-            status, reason = process.wait(), _read_errors(errors)
-        if reply and reply.get("rsync"):
+        command = RemoteCommand(script, active=True)
+        with self._runner.open(self._target, command, silence=silence, limit=None) as session:
+            try:
+                line = _converse(session, json.dumps([verb, args]).encode(), write, read)
+                status = session.wait()
+            except RemoteError as error:
+                message = f"The copy was interrupted on {node}: {error.reason}"
+                raise _create_error(message, _SSH_FAILED, _RESUME) from error
+            reason = _format_errors(session.stderr) or f"exit status {status}"
+        common = decode_reply(_Reply, line or b"{}", node=node, request=request, limit=_MAX_REPLY)
+        if common.get("rsync"):
             self._has_rsync = copier.has_rsync()
-        if status or reply is None:
-            raise self._explain(status, reason or f"exit status {status}", begun=bool(write or read))
-        if "rejected" in reply:
+        if status or not line:
+            hint = "Copying needs Python 3 on the node, which `setup` installs." * (status == _NOT_FOUND)
+            raise _create_error(f"The copy failed on {node}: {reason}", self._get_exit_code(), hint)
+        if rejected := common.get("rejected"):
             hint = f"Of the node's variables, only ${', $'.join(copier.VARIABLES)} are expanded. {_ESCAPE}"
-            raise UsageError(printable(reply["rejected"]), hint=hint if "$" in reply["rejected"] else _ESCAPE)
-        return reply
+            raise UsageError(rejected, hint=hint if "$" in rejected else _ESCAPE)
+        return decode_reply(kind, line, node=node, request=request, limit=_MAX_REPLY)
 
-    def _explain(self, status: int, reason: str, *, begun: bool) -> Exception:
-        node = self._target.name
-        if status == _SSH_FAILED and begun:
-            return _create_error(f"Lost the connection to {node}: {reason}", status, _RESUME)
-        if status == _SSH_FAILED:
-            return ReadinessError(f"Cannot connect to {node}: {reason}")
-        hint = "Copying needs Python 3 on the node, which `setup` installs." if status == _NOT_FOUND else ""
-        return _create_error(f"The copy failed on {node}: {reason}", self._get_exit_code(), hint)
+    def _reject(self, verb: str, problem: str) -> Exception:
+        return reject_reply(problem, node=self._target.name, request=_REQUEST.format(verb))
 
     def _get_exit_code(self) -> int:
         return _RSYNC_INCOMPLETE if self._has_rsync else 1
@@ -332,23 +379,34 @@ def _strip_home(path: str) -> str:
     return re.sub(r"^(~|\$HOME|\$\{HOME\})(/+|\Z)", "./", path) or "."
 
 
-def _read_errors(file: IO[bytes]) -> str:
-    file.seek(0)
-    return "\n".join(map(printable, file.read().decode(errors="replace").strip().splitlines()[-10:]))
+def _converse(session: Session, request: bytes, write: _Transfer | None, read: _Transfer | None) -> bytes:
+    """Return the reply, or nothing if it or its data is incomplete. The exit status then explains why."""
+    with contextlib.suppress(BrokenPipeError), session.stdin:
+        session.stdin.write(request + b"\n")
+        if write:
+            session.stdin.flush()  # the node works meanwhile
+            write(session.stdin)
+    room = _MAX_REPLY
+    while line := session.stdout.readline(room):  # the login shell may print first
+        if line.startswith(copier.REPLY) and line.endswith(b"\n"):
+            with contextlib.suppress(EOFError):
+                if read:
+                    read(session.stdout)
+                return line.removeprefix(copier.REPLY)
+            break
+        room -= len(line)
+    return b""
+
+
+def _format_errors(text: str) -> str:
+    return "\n".join(map(printable, text.strip().splitlines()[-10:]))
 
 
 @contextlib.contextmanager
-def _start(command: Sequence[str], stdin: IO[bytes] | int, stderr: IO[bytes]) -> Iterator[Any]:
-    """Start a process in our own process group, so that OpenSSH can prompt for a passphrase."""
+def _start(command: Sequence[str], stdin: IO[bytes], stderr: IO[bytes]) -> Iterator[Any]:
+    """Start a process in our own process group, so that Ctrl-C reaches it."""
     environment = {**os.environ, **ENVIRONMENT}
-    try:
-        process = subprocess.Popen(
-            command, stdin=stdin, stdout=subprocess.PIPE, stderr=stderr, env=environment
-        )
-    except FileNotFoundError as error:
-        raise UnsupportedError(
-            f"Cannot start the copy: {error}.", hint="Install the OpenSSH client."
-        ) from error
+    process = subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=stderr, env=environment)
     with process:
         try:
             yield process

@@ -1,96 +1,196 @@
-"""Run a user's command on a node with OpenSSH, and capture its output."""
+"""Run a user's command on a node, in the manner of ``subprocess.run``."""
 
 from __future__ import annotations
 
+import codecs
 import contextlib
+import errno
+import math
 import os
 import re
+import secrets
 import subprocess
-import tempfile
-from collections.abc import Sequence
-from typing import IO
+import sys
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, TextIO
 
-from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
-from elasticluster._util.remote import encode_command, isolate
-from elasticluster._util.subprocesses import child
-from elasticluster.exceptions import ReadinessError, UnsupportedError, UsageError
+from elasticluster._util.interrupts import watch_for_interrupt
+from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster.model import SshTarget
-from elasticluster.naming import printable
+from elasticluster.ssh.errors import CommandFailedError, RemoteError
+from elasticluster.ssh.multiplexing import Channel
+from elasticluster.ssh.runner import Runner
 
-_SETTINGS = {**UNATTENDED, "ServerAliveInterval": "15", "LogLevel": "ERROR"}
-_SSH_FAILED = 255
-_KILL_TIMEOUT = 30  # seconds
+_TERMINATE = Path(__file__).parents[1] / "playbooks" / "terminate.sh"
+_SURVIVORS = 3  # its exit status if it could not kill every process
+_TERMINATE_TIMEOUT = 60  # seconds
+_POLL_INTERVAL = 0.2  # seconds between checks for an interrupt
+_ANNOUNCEMENT_TIMEOUT = 2  # seconds
+_NO_STATUS = 255  # as from ssh
 
-# Marks the end of whatever the login scripts print, and reports the login shell's process ID. Because sshd
-# starts a new session, that is also the command's process group. Valid in sh, csh and fish.
-_ANNOUNCE = "/bin/sh -c 'echo --elasticluster-$PPID--; echo --elasticluster-$PPID-- >&2'"
-_ANNOUNCED_RE = re.compile(r"--elasticluster-([0-9]+)--\n")
-_KILL = (
-    'kill -s TERM -- "-$0"; for _ in 1 2 3 4 5; do kill -s 0 -- "-$0" || exit; sleep 1; done; kill -9 "-$0"'
+# The lines before the command are valid in sh, csh and fish. The announcement marks the end of whatever the
+# login scripts print, and identifies the login shell. It fails if we have left the session by then.
+_ANNOUNCE = (
+    "/bin/sh -c 'read -r stat </proc/$PPID/stat; set -- ${stat##*) }; line=--elasticluster-$PPID-${20}--; "
+    "echo $line && echo $line >&2' || exit"
 )
+_ANNOUNCED = rb"--elasticluster-([0-9]+)-([0-9]*)--\n"
+_EXPLAIN_DIRECTORY = (
+    '\'[ -e "$0" ] || why=ENOENT; [ -d "$0" ] && why=EACCES; echo --elasticluster-${why:-ENOTDIR}--\''
+)
+_DIRECTORY_ERROR_RE = re.compile(rb"--elasticluster-(ENOENT|EACCES|ENOTDIR)--\n")
 
 
-def execute(
-    target: SshTarget,
-    known_hosts: str,
-    command: str | Sequence[str],
-    *,
-    stdin: bytes = b"",
-    timeout: float | None = None,
-) -> subprocess.CompletedProcess[str]:
-    """Run a string in the login shell, or a list as a program and its arguments.
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """A string for the login shell, or a program and its arguments, with options as in ``subprocess.run``."""
 
-    After a timeout or an interruption, the remote processes are terminated.
+    command: str | Sequence[str]
+    stdin: bytes = b""
+    timeout: float | None = None
+    cwd: str = ""
+    text: bool = True
+    errors: str = "replace"
+    capture_output: bool = True
+
+
+def execute(runner: Runner, target: SshTarget, request: Request) -> subprocess.CompletedProcess[Any]:
+    """Run a command. After a timeout or an interrupt, terminate everything that it has started.
 
     Raises:
-        ReadinessError: the connection failed before the command started.
+        UnreachableError: the command has not started.
+        OSError: the working directory cannot be entered.
         subprocess.TimeoutExpired: the command did not finish in time.
     """
-    is_list = not isinstance(command, str)
-    line = command if isinstance(command, str) else encode_command(["exec", *command])
-    ssh = ["ssh", *connection_options(target, known_hosts, _SETTINGS), destination(target)]
-    with tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err:
+    variable = f"ELASTICLUSTER_EXEC={secrets.token_hex(8)}"
+    line = _build_line(request, variable)
+    locale = {name: os.environ[name] for name in os.environ if name == "LANG" or name.startswith("LC_")}
+    with watch_for_interrupt() as check_interrupt, runner.start(target, line, locale) as channel:
+        execution = _Execution(channel, request)
         try:
-            status = _wait([*ssh, f"{_ANNOUNCE}; {line}"], stdin, timeout, out, err)
+            execution.wait(check_interrupt)
         except BaseException as error:
-            if group := _read(out)[0]:
-                _kill(ssh, group)
-            if not isinstance(error, subprocess.TimeoutExpired):
-                raise
-            status = None
-        (group, stdout), (_, stderr) = _read(out), _read(err)
-    if is_list and group:
-        stdout = stdout.partition("\n")[2]  # the marker of `encode_command`
-    if status is None:
-        raise subprocess.TimeoutExpired(command, timeout or 0, stdout, stderr)
-    if status == _SSH_FAILED and not group:
-        raise ReadinessError(f"Cannot connect to {target.name}: {printable(stderr.strip())}")
-    return subprocess.CompletedProcess(command, status, stdout, stderr)
+            if problem := _terminate(runner, target, [variable, *execution.identify()]):
+                error.add_note(f"The command may still be running on {target.name}: {problem}")
+            if isinstance(error, subprocess.TimeoutExpired):
+                error.stdout, error.stderr = execution.get_output()
+            raise
+    if not execution.has_started and (found := _DIRECTORY_ERROR_RE.search(channel.output)):
+        number = getattr(errno, found[1].decode())
+        raise OSError(number, f"{os.strerror(number)} on {target.name}", request.cwd)
+    status = _NO_STATUS if channel.status is None else channel.status
+    return subprocess.CompletedProcess(request.command, status, *execution.get_output())
 
 
-def _wait(argv: Sequence[str], stdin: bytes, timeout: float | None, out: IO[bytes], err: IO[bytes]) -> int:
-    env = {**os.environ, **ENVIRONMENT}
-    with contextlib.ExitStack() as stack:
+def _build_line(request: Request, variable: str) -> str:
+    steps = [f"export {variable} || setenv {variable.replace('=', ' ')}"]
+    if request.cwd:
+        path = request.cwd if request.cwd[0] == "/" else "./" + re.sub(r"^~(/|\Z)", "", request.cwd)
+        steps.append(f"cd {_quote(path)} || exec /bin/sh -c {_EXPLAIN_DIRECTORY} {_quote(path)}")
+    command = request.command
+    line = command if isinstance(command, str) else RemoteCommand(["exec", *command]).encode()
+    return "; ".join([*steps, _ANNOUNCE, line])
+
+
+def _quote(word: str) -> str:
+    """Quote a word for any login shell. Within single quotes, csh interprets ``!`` and fish a backslash."""
+    return "'" + re.sub(r"['!\\]", lambda special: f"'\\{special[0]}'", word) + "'"
+
+
+def _terminate(runner: Runner, target: SshTarget, args: Sequence[str]) -> str:
+    """Return why the processes could not be terminated, if so. Without a terminal, sshd leaves them alone."""
+    argv = build_script_argv(_TERMINATE, args)
+    try:
         try:
-            process = stack.enter_context(child(argv, stdin=subprocess.PIPE, stdout=out, stderr=err, env=env))
-        except FileNotFoundError as error:
-            raise UnsupportedError("Cannot find `ssh`.", hint="Install the OpenSSH client.") from error
-        except (OSError, ValueError) as error:  # it is too long, or contains a null character
-            raise UsageError(f"Cannot run the command: {error}.", hint="Pass data as `input`.") from error
-        process.communicate(stdin, timeout)
-        return process.wait()
+            runner.output(target, RemoteCommand(argv, root=True), _TERMINATE_TIMEOUT)  # they may use sudo
+        except CommandFailedError as error:
+            if error.status == _SURVIVORS:
+                raise
+            runner.output(target, RemoteCommand(argv), _TERMINATE_TIMEOUT)
+    except RemoteError as error:
+        return error.reason
+    return ""
 
 
-def _read(file: IO[bytes]) -> tuple[str, str]:
-    """Return the command's process group, if it has started, and its output."""
-    file.seek(0)
-    text = file.read().decode(errors="replace")
-    found = _ANNOUNCED_RE.search(text)
-    return (found[1], text[found.end() :]) if found else ("", text)
+class _Execution:
+    """Feeds a running command and collects its output."""
+
+    def __init__(self, channel: Channel, request: Request) -> None:
+        self._channel, self._request = channel, request
+        marker = b"" if isinstance(request.command, str) else rb".*\n"  # that of an encoded command
+        self._stdout = _Output(channel.output, _ANNOUNCED + marker, request, sys.stdout)
+        self._stderr = _Output(channel.errors, _ANNOUNCED, request, sys.stderr)
+
+    @property
+    def has_started(self) -> bool:
+        return bool(self._stdout.announcement)
+
+    def wait(self, check_interrupt: Callable[[], None]) -> None:
+        request, unsent = self._request, memoryview(self._request.stdin)
+        deadline = time.monotonic() + (request.timeout or math.inf)
+        while not self._channel.ended:
+            if not unsent:
+                self._channel.close_input()
+            check_interrupt()
+            if (remaining := deadline - time.monotonic()) <= 0:
+                raise subprocess.TimeoutExpired(request.command, request.timeout or 0)
+            try:
+                unsent = unsent[self._channel.exchange(min(remaining, _POLL_INTERVAL), unsent) :]
+            except BrokenPipeError:
+                unsent = unsent[:0]
+            self._stdout.update()
+            self._stderr.update()
+
+    def identify(self) -> tuple[str, ...]:
+        """Return the login shell's ID and start time. If they do not arrive, prevent the command's start."""
+        deadline = time.monotonic() + _ANNOUNCEMENT_TIMEOUT
+        while not (self._stdout.find_announcement() or self._channel.ended):
+            if (remaining := deadline - time.monotonic()) > 0:
+                self._channel.exchange(remaining)
+            else:
+                self._channel.close()
+        return self._stdout.announcement
+
+    def get_output(self) -> tuple[Any, Any]:
+        return self._stdout.finish(), self._stderr.finish()
 
 
-def _kill(ssh: Sequence[str], group: str) -> None:
-    """Terminate a remote process group. Without a terminal, closing the connection leaves it running."""
-    argv = [*ssh, encode_command(isolate(["sh", "-c", _KILL, group]))]
-    with contextlib.suppress(subprocess.TimeoutExpired), tempfile.TemporaryFile() as output:
-        _wait(argv, b"", _KILL_TIMEOUT, output, output)
+class _Output:
+    """One of the command's streams, which begins after the announcement."""
+
+    def __init__(self, buffer: bytearray, pattern: bytes, request: Request, local: TextIO | None) -> None:
+        self.announcement: tuple[str, ...] = ()
+        self._buffer, self._pattern, self._request, self._local = buffer, pattern, request, local
+        self._decoder = codecs.getincrementaldecoder("utf-8")("replace")
+
+    def find_announcement(self) -> bool:
+        if not self.announcement and (found := re.search(self._pattern, self._buffer)):
+            self.announcement = tuple(group.decode() for group in found.groups())
+            del self._buffer[: found.end()]
+        return bool(self.announcement)
+
+    def update(self) -> None:
+        if self.find_announcement() and not self._request.capture_output:
+            self._show()
+
+    def finish(self) -> str | bytes | None:
+        self.find_announcement()
+        if not self._request.capture_output:
+            with contextlib.suppress(BrokenPipeError):
+                self._show()
+            return None
+        return self._buffer.decode(errors=self._request.errors) if self._request.text else bytes(self._buffer)
+
+    def _show(self) -> None:
+        data, local = bytes(self._buffer), self._local
+        self._buffer.clear()
+        if data and local:
+            local.flush()
+            if hasattr(local, "buffer"):
+                local.buffer.write(data)
+            else:  # as in a notebook
+                local.write(self._decoder.decode(data))
+            local.flush()

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
-import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
@@ -61,35 +59,6 @@ class ParamikoProber:
     def output(self, target: SshTarget, command: RemoteCommand | str, seconds: float) -> str:
         """Run a command on a node; see :meth:`Runner.output`."""
         return self._runner.output(target, command, seconds)
-
-
-def presents_pinned_key(target: SshTarget) -> bool:
-    """Return whether the target still presents a pinned host key, without logging in."""
-    direct = not (target.proxy_command or target.via)
-    if target.host_keys and direct and shutil.which("ssh-keyscan"):
-        return _scan_for_pinned_key(target)
-    with open_connections([target]) as attempts:
-        connection = attempts[target.name]
-        if isinstance(connection, Failure):
-            return False
-        try:
-            with session(connection):
-                return bool(target.host_keys)
-        except SshError:
-            return False
-
-
-def _scan_for_pinned_key(target: SshTarget) -> bool:
-    """Return whether the target presents a pinned host key, using ssh-keyscan.
-
-    Paramiko is avoided because importing it would dominate the startup time of the `ssh` command.
-    """
-    kind = target.host_keys[0].split()[0]
-    short = "ecdsa" if kind.startswith("ecdsa") else kind.removeprefix("ssh-")
-    seconds = max(1, round(target.timeout))  # -T takes an integer
-    command = ["ssh-keyscan", "-T", str(seconds), "-p", str(target.port), "-t", short, target.host]
-    output = subprocess.run(command, capture_output=True, text=True, check=False).stdout
-    return any(line.partition(" ")[2] in target.host_keys for line in output.splitlines())
 
 
 def _batches(targets: Sequence[SshTarget]) -> Iterator[list[SshTarget]]:

@@ -59,6 +59,7 @@ class Runner:
 
     def __init__(self, *, interactive: bool = False, keepalive: bool = True) -> None:
         self._pool = Pool(partial(Master, interactive=interactive, keepalive=keepalive))
+        self._version: object = None
         weakref.finalize(self, self._pool.close)
 
     def __enter__(self) -> Self:
@@ -73,6 +74,12 @@ class Runner:
     def close(self) -> None:
         """Close the connections, each once its commands have ended. Later commands log in again."""
         self._pool.close()
+
+    def close_if_changed(self, version: object) -> None:
+        """Call :meth:`close` if `version` differs from that of the previous call."""
+        if version != self._version:
+            self._version = version
+            self.close()
 
     def output(self, target: SshTarget, command: RemoteCommand | str, timeout: float) -> str:
         """Run a command that must succeed, and return its standard output."""

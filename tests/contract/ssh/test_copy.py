@@ -9,11 +9,13 @@ from pathlib import Path
 import pytest
 from tests.support.copying import both_directions, create, every_way, list_files, over, start_copying
 
+from elasticluster._util.replies import ReplyError
 from elasticluster.engine.events import Notice, Transferred, Warned
 from elasticluster.engine.progress import meter
 from elasticluster.exceptions import ClusterError, UsageError
 from elasticluster.playbooks.nodelib import poll
-from elasticluster.playbooks.run.tree import CHUNK
+from elasticluster.playbooks.run.tree import CHUNK, Entry
+from elasticluster.ssh import copy as copy_module
 from elasticluster.ssh.copy import Copier
 
 pytestmark = pytest.mark.requires("linux")
@@ -156,9 +158,30 @@ def test_interrupted_copy_resumes_unless_the_source_changed(copy, monkeypatch, c
 @over("download stream")
 @pytest.mark.parametrize("path", ["../x", "/x", "link/x", "a/../x"])
 def test_download_from_a_node_cannot_write_outside_the_destination_directory(copy, monkeypatch, path):
-    listing = [("/", ("link", stat.S_IFLNK, 0, 0, "..")), ("/", (path, stat.S_IFDIR, 0, 0, ""))]
+    listing = [("/", Entry("link", stat.S_IFLNK, 0, 0, "..")), ("/", Entry(path, stat.S_IFDIR, 0, 0, ""))]
     monkeypatch.setattr(Copier, "_request", lambda *_: {"listing": listing})
     with pytest.raises(ClusterError, match="invalid path"):
+        copy("a", "out")
+
+
+@pytest.mark.parametrize(
+    ("verb", "reply"),
+    [
+        ("prepare", "{"),
+        ("prepare", "[]"),
+        ("prepare", '{"targets": [[7, "a", 420]], "links": {}}'),
+        ("receive", "{}"),
+    ],
+)
+def test_invalid_reply_fails_the_copy(copy, monkeypatch, verb, reply):
+    def converse(session, request, *transfers):
+        actual = original(session, request, *transfers)
+        return reply.encode() if verb.encode() in request[:12] else actual
+
+    original = copy_module._converse
+    monkeypatch.setattr(copy_module, "_converse", converse)
+    create("a")
+    with pytest.raises(ReplyError, match=f"compute001 .* `{verb}`"):
         copy("a", "out")
 
 

@@ -17,7 +17,8 @@ from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import config_block, paramiko_client, sftp_command, ssh_command
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber, presents_pinned_key
+from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 
@@ -68,7 +69,7 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
 def test_node_is_reachable_through_gateway(inner: SshTarget, server: Any) -> None:
     found = ParamikoProber().probe([inner, replace(inner, name="compute002", host_keys=())])
     assert found == dict.fromkeys(["compute001", "compute002"], ProbeResult(host_keys=(server.host_key,)))
-    assert presents_pinned_key(inner)
+    assert Runner().presents_pinned_key(inner)
 
 
 @pytest.fixture(scope="module")
@@ -117,7 +118,7 @@ def test_unreachable_gateway_fails_all_nodes_behind_it(
     found = ParamikoProber().probe(targets)
     failures = {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)}
     assert list(failures) == [(Layer.GATEWAY, snapshot("frontend001", f"127.0.0.1:{closed_port}"))]
-    assert not presents_pinned_key(targets[0])
+    assert not Runner().presents_pinned_key(targets[0])
 
 
 def test_unknown_gateway_host_key_is_not_trusted_on_first_use(
@@ -186,7 +187,7 @@ def test_node_host_key_mismatch_is_reported(inner: SshTarget, server: Any, snaps
             "compute001",
         ),
     )
-    assert not presents_pinned_key(replace(inner, host_keys=(OTHER_KEY,)))
+    assert not Runner().presents_pinned_key(replace(inner, host_keys=(OTHER_KEY,)))
 
 
 # -- programs ----------------------------------------------------------------------------------------

@@ -18,7 +18,8 @@ from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import paramiko_client
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber, presents_pinned_key
+from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 
@@ -66,7 +67,7 @@ def test_hostname_is_resolved(server: Any) -> None:
 def test_proxy_command_is_used(server: Any, relay: str) -> None:
     target = server.target(host="node.invalid", proxy_command=relay, host_keys=(server.host_key,))
     assert probe(target) == ProbeResult(host_keys=(server.host_key,))
-    assert presents_pinned_key(target)
+    assert Runner().presents_pinned_key(target)
 
 
 @pytest.mark.full
@@ -273,8 +274,8 @@ def test_missing_key_and_agent_are_reported(server: Any, snapshot: Snapshot) -> 
 # -- answers -----------------------------------------------------------------------------------------
 
 
-def test_pinned_key_is_verified_without_login(server: Any) -> None:
-    assert presents_pinned_key(
+def test_pinned_key_is_verified_even_if_the_login_fails(server: Any) -> None:
+    assert Runner().presents_pinned_key(
         server.target(host_keys=(server.host_key,), user="nobody-here", key_path="/nowhere")
     )
 
@@ -283,7 +284,7 @@ def test_pinned_key_check_fails_for_wrong_key_or_unreachable_host(
     server: Any, silent: int, closed_port: int
 ) -> None:
     target = server.target(host_keys=(server.host_key,))
-    assert not presents_pinned_key(replace(target, host_keys=(OTHER_KEY,)))
-    assert not presents_pinned_key(replace(target, host_keys=()))
-    assert not presents_pinned_key(replace(target, port=closed_port))
-    assert not presents_pinned_key(replace(target, port=silent, timeout=0.3))
+    assert not Runner().presents_pinned_key(replace(target, host_keys=(OTHER_KEY,)))
+    assert not Runner().presents_pinned_key(replace(target, host_keys=()))
+    assert not Runner().presents_pinned_key(replace(target, port=closed_port))
+    assert not Runner().presents_pinned_key(replace(target, port=silent, timeout=0.3))

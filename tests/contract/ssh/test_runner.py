@@ -297,7 +297,8 @@ def test_killed_program_leaves_no_process_or_socket_although_its_command_hangs(t
     program = (
         "import os, pickle, sys, time; from elasticluster.ssh.runner import Runner\n"
         "runner, target = Runner(), pickle.load(sys.stdin.buffer)\n"
-        "with runner.connect(target) as master, runner.start(target, 'while kill -0 $PPID; do sleep 1; done'):\n"
+        "command = 'while kill -0 $PPID; do sleep 1; done'\n"
+        "with runner.connect(target) as master, runner.start(target, command):\n"
         "    print(master.path.parents[1], flush=True); os.kill(os.getpid(), 9)"
     )
     data = pickle.dumps(replace(target, proxy_command=relay))

@@ -23,7 +23,6 @@ from elasticluster.engine.stop import read_stop_plan
 from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.exceptions import ClusterError, ElastiClusterError, StateError
 from elasticluster.model import NodeState
-from elasticluster.ssh import probe
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,7 +124,7 @@ def _find_jobs(handle: Handle) -> Mapping[str, str] | None:
     """Map each busy node to its jobs, or return None if the scheduler cannot be queried."""
     try:
         login = handle.cluster.get_ssh_to_node()
-        if login.preferred_ip and probe.presents_pinned_key(login.ssh_target()):
+        if login.preferred_ip and handle.runner.presents_pinned_key(login.ssh_target()):
             handle.listener(Notice("Checking for running jobs …"))
             with handle.lock(Wait.for_shutdown()):
                 return find_busy_nodes(handle.record, Draft(handle).context(quiet=True))
