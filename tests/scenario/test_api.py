@@ -15,10 +15,10 @@ from unittest.mock import Mock
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
+from tests.support.local_runner import locate_local_agent
 
 import elasticluster
 from elasticluster import ClusterKeptWarning, Run
-from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import _access
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.follow import Follower, Outcome
@@ -36,7 +36,6 @@ from elasticluster.exceptions import (
     TemplateNotFound,
 )
 from elasticluster.model import InstanceState
-from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
 SCHEDULER = """
@@ -62,9 +61,7 @@ def scheduler(world, tmp_path, monkeypatch):
     """Run jobs on this computer, through the real agent."""
     Path("job.py").write_text(SCHEDULER)
     Path("job.sh").write_text('echo "out $1 é"; echo err >&2; echo data >result; exit 7\n')
-    argv = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
-    command = ["sh", "-c", 'eval "$*"', "ssh", encode_command(argv)]
-    monkeypatch.setattr(Remote, "_build_command", lambda _: [*command])
+    monkeypatch.setattr(Remote, "_locate", locate_local_agent())
     monkeypatch.setattr(
         AnsibleSetupProvider, "find_job_script", lambda *_: ("frontend001", tmp_path / "job.py")
     )

@@ -1,6 +1,5 @@
 """The autoscaler on an in-memory cloud with a simulated scheduler."""
 
-import base64
 import itertools
 import json
 import os
@@ -341,22 +340,22 @@ def test_unrunnable_jobs_are_reported_and_launch_no_nodes(world, elastic):
 @pytest.mark.parametrize(("cpus", "keeps_awake"), [(1, True), (64, False)])
 def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
     commands = []
-    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(args[2].split()[-1]) or "")
+    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
     elastic.scheduler.submit(cpus=cpus)
     elastic.run_rounds()
-    assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
+    assert any(str(HEARTBEAT) in command for command in commands) == keeps_awake
 
 
 def test_queued_job_no_longer_prevents_an_idle_pause_if_launches_keep_failing(elastic, quota_of_three, patch):
     elastic.run_jobs(3)
     elastic.scheduler.submit()
     commands = []
-    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(args[2].split()[-1]) or "")
+    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
     for rounds, keeps_awake in ((2, True), (10, False)):
         elastic.run_rounds(rounds, 601)
         commands.clear()
         elastic.run_rounds(2, 400)
-        assert any(bytes(HEARTBEAT) in base64.b64decode(command) for command in commands) == keeps_awake
+        assert any(str(HEARTBEAT) in command for command in commands) == keeps_awake
 
 
 def test_cluster_grows_up_to_the_quota(elastic, quota_of_three):
@@ -543,7 +542,7 @@ def test_autoscaler_adds_workers_for_jobs_reported_by_the_demand_script_of_a_cus
     world.config["setup/test"] |= {**groups, "ansible_roles_path": role.parent}
     elastic = Elastic(world)
     patch.setattr(
-        "elasticluster.setup.demand.run_script",
+        "elasticluster.setup.status.run_script",
         lambda ask, node, script, root: subprocess.check_output([sys.executable, script], text=True),
     )
     elastic.run_rounds()
@@ -770,7 +769,7 @@ def test_autoscaler_does_not_log_a_cluster_resume_as_a_fault(world, elastic, pat
 
     world.ok("pause a --yes")
     patch.setattr(AnsibleSetupProvider, "setup", setup)
-    patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
+    patch.setattr("elasticluster.setup.status.run_script", raiser(ReadinessError("the scheduler is down")))
     world.ok("resume a")
     assert [*map(progress.message, elastic.events)] == ["Not scaling: the cluster is resuming"]
 
@@ -800,11 +799,14 @@ def node_shell(tmp_path, patch):
     (run / "elasticluster-limits").mkdir(parents=True)
 
     def output(prober, target, command, seconds):
-        script = base64.b64decode(command.split()[-1]).decode().replace("/run/", f"{run}/")
-        return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=False).stdout
+        argv = [word.replace("/run/", f"{run}/") for word in command.argv]
+        return subprocess.run(argv, capture_output=True, text=True, check=False).stdout
 
     def install():
-        patch.setattr(demand, "run_script", lambda *args, **kwargs: '{"nodes": {}, "jobs": [{"id": "1"}]}')
+        patch.setattr(
+            "elasticluster.setup.status.run_script",
+            lambda *args, **kwargs: '{"nodes": {}, "jobs": [{"id": "1"}]}',
+        )
         patch.setattr(ParamikoProber, "output", output)
         return run
 
@@ -845,7 +847,7 @@ def test_idle_pause_causes_an_autoscaler_warning_only_if_the_shutdown_does_not_f
     (limits / "activity").write_text("Thu Jan  1 10:00:00 2026: 'process rsync on frontend001'\n")
     assert "process rsync on frontend001 (" in world.run("status a").output
     (limits / "stopped").touch()
-    patch.setattr(demand, "run_script", raiser(ReadinessError("the scheduler is down")))
+    patch.setattr("elasticluster.setup.status.run_script", raiser(ReadinessError("the scheduler is down")))
     elastic.run_rounds()
     patch.setattr(ParamikoProber, "output", raiser(ReadinessError("connection refused")))
     elastic.run_rounds(2)

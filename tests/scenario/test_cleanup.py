@@ -4,7 +4,6 @@
 
 import contextlib
 import json
-import sys
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -12,14 +11,13 @@ from unittest.mock import Mock
 
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
-from tests.simulation.nodes import decode_command
 from tests.simulation.world import create_world
 from tests.support.fakes import FakeNetwork
 from tests.support.flushes import PENDING, add_bucket
+from tests.support.local_runner import locate_local_agent
 
 import elasticluster
 from elasticluster import ClusterKeptWarning
-from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cluster import Autoscaler, _access
 from elasticluster.cluster._run import run as run_module
 from elasticluster.cluster._run import state as run_state
@@ -30,7 +28,6 @@ from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import ClusterError, ReadinessError
 from elasticluster.model import Failure, InstanceState, Layer
-from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 
@@ -59,11 +56,9 @@ def world(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     Path("job.py").write_text(SCHEDULER)
     Path("job.sh").write_text("echo data >result; exit 7\n")
-    argv = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
-    command = ["sh", "-c", 'eval "$*"', "ssh", encode_command(argv)]
     with create_world("fake", tmp_path) as world:
         world.config["cluster/a"]["hourly_cost"] = 1
-        world._patch.setattr(Remote, "_build_command", lambda _: [*command])
+        world._patch.setattr(Remote, "_locate", locate_local_agent())
         script = ("frontend001", tmp_path / "job.py")
         world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: script)
         set_scheduler(world)
@@ -87,7 +82,7 @@ def scratch(world):
     holders, output = {"compute001"}, ParamikoProber.output
 
     def answer(target, command, seconds):
-        words = decode_command(command)
+        words = command.argv
         if "/scratch" not in words:
             return output(target, command, seconds)
         paths = words[words.index("/scratch") + 1 :]

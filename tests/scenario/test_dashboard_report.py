@@ -5,11 +5,9 @@ import subprocess
 import threading
 
 import pytest
-from tests.simulation.nodes import decode_command
 from tests.simulation.world import create_world
 from tests.support.e2e.custom_playbook import wait_for
 
-from elasticluster._util.remote import encode_command
 from elasticluster.cluster import Autoscaler, _dashboard
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import Warned
@@ -66,15 +64,14 @@ def test_autoscaler_adds_workers_even_if_sending_the_dashboard_report_hangs_or_f
 
 def test_failure_to_update_the_dashboard_is_logged_once(world, autoscaler, monkeypatch, tmp_path):
     def run_script(_prober, _target, command, _seconds):
-        if _dashboard.FILE in " ".join(decode_command(command)):
-            attempts.append(subprocess.run(command, shell=True, capture_output=True, text=True, check=False))  # noqa: S602
+        if _dashboard.FILE in " ".join(command.argv):
+            attempts.append(subprocess.run(command.argv, capture_output=True, text=True, check=False))
             if attempts[-1].returncode:
                 raise ReadinessError("cannot create the file")
         return ""
 
     attempts, events = [], []
     monkeypatch.setattr(_dashboard, "FILE", f"{tmp_path}/missing/report.json")
-    monkeypatch.setattr(_dashboard, "encode_command", lambda argv, **_: encode_command(argv))
     world._patch.setattr(ParamikoProber, "output", run_script)
     autoscaler.cluster.listener = events.append
     with autoscaler:

@@ -7,7 +7,6 @@ from dataclasses import replace
 import pytest
 from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
-from tests.simulation.nodes import decode_command
 from tests.simulation.world import KILLED, create_world
 
 from elasticluster.cluster._mirror.session import Session
@@ -40,7 +39,7 @@ class Site(Managed):
                 stamp(service.machines[key])
 
         def answer(_prober, target, command, seconds):
-            if "cat /var/lib/elasticluster-limits/powered-off" in " ".join(decode_command(command)):
+            if "cat /var/lib/elasticluster-limits/powered-off" in " ".join(command.argv):
                 return self.powered_off
             return output(target, command, seconds)
 

@@ -1,9 +1,9 @@
 """Lifetimes, budgets and cost estimates through the real CLI, with simulated nodes and a shifted clock."""
 
-import base64
 import json
 import os
 import re
+import shlex
 import threading
 import time
 from dataclasses import replace
@@ -52,7 +52,7 @@ class Site:
     def _receive(self, target, command, seconds):
         if target.name in self.unreachable:
             raise ReadinessError("connection refused")
-        script = base64.b64decode(command.split()[-1]).decode()
+        script = shlex.join(command.argv)
         if "elasticluster-limits" not in script:
             return self.world.nodes.output(target, command, seconds)
         if "cat /var/lib/elasticluster-limits/powered-off" in script:

@@ -71,10 +71,10 @@ def fail_setup(world):
 def fail_installation(world):
     send = frontend.send
 
-    def fail_to_verify(target, known_hosts, verb, *args):
+    def fail_to_verify(target, verb, *args):
         if verb == "verify":
             raise ReadinessError("connection lost")
-        return send(target, known_hosts, verb, *args)
+        return send(target, verb, *args)
 
     world._patch.setattr(frontend, "send", fail_to_verify)
 

@@ -1,5 +1,6 @@
 """Installing the autoscaler on a simulated frontend, and the rules that it follows there."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -27,11 +28,11 @@ class Managed:
         self.template |= {"compute_nodes": 0, "compute_nodes_max": 4, "autoscaler": "managed"}
         self.requests, self.replies, send = {}, {}, frontend.send
 
-        def record_request(target, known_hosts, verb, args, bundle=None):
+        def record_request(target, verb, args, bundle=None):
             self.requests[verb] = args
             if isinstance(reply := self.replies.get(verb, {}), Exception):
                 raise reply
-            return send(target, known_hosts, verb, args, bundle) | reply
+            return frontend.decode(verb, json.dumps(send(target, verb, args, bundle) | reply), target.name)
 
         world._patch.setattr(frontend, "send", record_request)
 
@@ -119,7 +120,9 @@ def test_autoscaler_is_not_started_if_its_firewall_rule_or_trial_run_fails(world
 @pytest.mark.parametrize("key", [None, f"{PUBLIC_KEY}\nssh-rsa AAAA", f'command="x" {PUBLIC_KEY}'])
 def test_invalid_public_key_from_frontend_is_rejected(world, managed, key):
     managed.replies["prepare"] = {"public_key": key}
-    assert "not an Ed25519 public key" in world.run("start a").output
+    assert ("not an Ed25519 public key" if key else "public_key: expected a string") in world.run(
+        "start a"
+    ).output
     assert not managed.record.autoscaler.public_key
 
 

@@ -1,8 +1,6 @@
 """A role's power-off rules reach its nodes, and the timer's script follows them."""
 
-import base64
 import json
-import shlex
 import shutil
 import subprocess
 
@@ -88,7 +86,7 @@ def start(world):
     received = {}
 
     def receive(_prober, target, command, _seconds):
-        words = shlex.split(base64.b64decode(command.split()[-1]).decode().rpartition("; status=")[0])
+        words = command.argv
         if "update" in words:
             pairs = words[words.index("update") + 2 :]
             received[target.name] = dict(zip(pairs[::2], pairs[1::2], strict=True))

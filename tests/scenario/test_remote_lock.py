@@ -9,6 +9,7 @@ import sys
 import pytest
 from tests.simulation.frontends import Managed
 from tests.simulation.world import create_world
+from tests.support.paths import ROOT
 
 from elasticluster._util.subprocesses import child
 from elasticluster.cluster._handle import Handle
@@ -24,12 +25,13 @@ TIMEOUT = 60  # seconds; only a failing test waits this long
 RESIZE = "resize a --add 1:compute --yes"
 CLIENT = """
 import sys
+from tests.support.local_runner import LocalRunner
 from elasticluster.cluster._mirror import link, session
 from elasticluster.state.store import DiskStore
 
 store = DiskStore(sys.argv[1])
 record = store.load("a")
-session.build_command, session.PING_INTERVAL = lambda *_: sys.argv[2:], 0.1
+session.Runner, session.PING_INTERVAL = lambda: LocalRunner(lambda *_: sys.argv[2:]), 0.1
 with link.hold_link(store, record, print):
     print(link.find_link(store, "a").obstacle, flush=True)
     sys.stdin.readline()
@@ -118,7 +120,9 @@ def test_signal_to_a_client_releases_the_lock(world, managed, number, tmp_path, 
     lease = 3 if number == signal.SIGSTOP else 2 * TIMEOUT  # a dead client's lock needs no expiry
     serve = [sys.executable, "-m", server.__name__, managed.frontends.storage(managed.frontend), str(lease)]
     pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-    with child([sys.executable, "-c", CLIENT, world.storage(), *serve], text=True, **pipes) as process:
+    with child(
+        [sys.executable, "-c", CLIENT, world.storage(), *serve], text=True, cwd=ROOT, **pipes
+    ) as process:
         assert process.stdout.readline() == "None\n"
         with pytest.raises(ClusterLocked), lock_as_autoscaler(managed, 0):
             pass

@@ -15,8 +15,8 @@ from unittest.mock import MagicMock, Mock
 
 import pytest
 from tests.simulation.world import KILLED, create_world
+from tests.support.local_runner import locate_local_agent
 
-from elasticluster._util.remote import build_script_argv, encode_command
 from elasticluster.cli.app import main
 from elasticluster.cluster import Autoscaler, Run
 from elasticluster.cluster._handle import Handle
@@ -82,9 +82,7 @@ class LocalRun(Remote):
         super().__init__(self.cluster, "a")
         self.clock = Clock()
 
-    def _build_command(self):
-        argv = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
-        return ["sh", "-c", 'printf greeting; eval "$*"', "ssh", encode_command(argv)]  # joins like ssh
+    _locate = locate_local_agent()
 
     def _require_running(self):
         pass
@@ -252,7 +250,8 @@ def test_file_transfers_prevent_an_idle_pause_but_job_status_polls_do_not(verb, 
 
     def find_agent():  # it waits for the request, which is still buffered
         processes = monitor.list_processes()
-        shells = {pid for pid, process in processes.items() if process.parent == os.getpid()}
+        logins = {pid for pid, process in processes.items() if process.parent == os.getpid()}
+        shells = {pid for pid, process in processes.items() if process.parent in logins}
         return [
             monitor.is_query(process, processes)
             for process in processes.values()
@@ -321,7 +320,7 @@ def simulation(tmp_path):
     Path("job.sh").write_text(f"echo once >>{tmp_path}/count; echo data >result; exit 7\n")
     job_script = ("frontend001", tmp_path / "job.py")
     with create_world("fake", tmp_path) as world:
-        world._patch.setattr(Remote, "_build_command", LocalRun._build_command)
+        world._patch.setattr(Remote, "_locate", LocalRun._locate)
         world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: job_script)
         yield world
 

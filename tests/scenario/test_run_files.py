@@ -2,19 +2,17 @@
 
 import os
 import shutil
-import sys
 from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
 from tests.simulation.world import create_world
+from tests.support.local_runner import locate_local_agent
 
 import elasticluster
-from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster import ClusterKeptWarning, _access
 from elasticluster.cluster._run import transfer
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
-from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
 pytestmark = pytest.mark.requires("linux")
@@ -33,11 +31,11 @@ def world(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("job.py").write_text(SCHEDULER)
     Path("job.sh").write_text("grep -r --exclude=job.sh . . | sort >../seen; mv ../seen .\n")
-    command = [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
+    wrapper = []
     if os.getuid() == 0:  # the agent must not bypass permissions
-        command = [shutil.which("setpriv"), "--bounding-set=-dac_override,-dac_read_search", *command]
+        wrapper = [shutil.which("setpriv"), "--bounding-set=-dac_override,-dac_read_search"]
     with create_world("fake", tmp_path) as world:
-        world._patch.setattr(Remote, "_build_command", lambda _: [*command])
+        world._patch.setattr(Remote, "_locate", locate_local_agent(*wrapper))
         script = ("frontend001", tmp_path / "job.py")
         world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: script)
         yield world

@@ -4,7 +4,6 @@ import csv
 import io
 import json
 import re
-import sys
 import threading
 from dataclasses import replace
 from importlib.resources import files
@@ -14,15 +13,14 @@ import pytest
 from jsonschema import Draft202012Validator
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
+from tests.support.local_runner import locate_local_agent
 
 import elasticluster
-from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._usage import collect, jobs
 from elasticluster.exceptions import CloudProviderError, ClusterNotFound, ReadinessError
 from elasticluster.model import InstanceState
-from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.state import history
@@ -439,12 +437,12 @@ def test_usage_and_events_are_kept_after_a_run_destroys_its_cluster(world, monke
     Path("job.py").write_text(SCHEDULER)
     monkeypatch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: ("frontend001", Path("job.py")))
 
-    def run_agent_locally(_remote):
+    def run_agent_locally(remote):
         for scheduler in world.nodes.schedulers.values():
             scheduler.usage = {"jobs": [job(1, "failed", exit_code=7)]}
-        return [sys.executable, *build_script_argv(Path(agent.__file__), isolated=False)[1:]]
+        return locate_local_agent()(remote)
 
-    monkeypatch.setattr(Remote, "_build_command", run_agent_locally)
+    monkeypatch.setattr(Remote, "_locate", run_agent_locally)
     result = world.run("run a job.sh")
     assert (result.code, world.records()) == (7, {}), result.output
     (usage,) = read_all(world)

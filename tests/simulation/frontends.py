@@ -1,11 +1,13 @@
 """Simulated frontends with a managed autoscaler. Their stores, servers and autoscaling rounds are real."""
 
 import contextlib
+import json
 import sys
 from collections import deque
 
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.support.fakes import FakeIdentities
+from tests.support.local_runner import LocalRunner
 
 from elasticluster.cluster import Autoscaler
 from elasticluster.cluster._managed import control, frontend, inputs, install, maintenance, service
@@ -59,12 +61,12 @@ class Frontends:
     def use_processes(self, lease=server.LEASE):
         """Run each server as a process of its own, whose locks exclude the other servers."""
 
-        def build_command(target, _known_hosts):
+        def build_argv(target, _command):
             storage = self.storage(self._reach(target, session.DisconnectedError))
             return [sys.executable, "-m", server.__name__, str(storage), str(lease)]
 
         self._patch.setattr(session, "open_channel", self._open_real_channel)
-        self._patch.setattr(session, "build_command", build_command)
+        self._patch.setattr(session, "Runner", lambda: LocalRunner(build_argv))
 
     def storage(self, instance_id):
         return self._world.directory / "frontends" / instance_id
@@ -102,7 +104,10 @@ class Frontends:
             raise error("No route to host")
         return machine.id
 
-    def _run_installer(self, target, _known_hosts, verb, args, _bundle=None):
+    def _run_installer(self, target, verb, args, _bundle=None):
+        return frontend.decode(verb, self.install(target, verb, args), target.name)
+
+    def install(self, target, verb, args):
         self._world.count_side_effect()
         instance_id = self._reach(target, ReadinessError)
         if verb == "activate":
@@ -114,7 +119,7 @@ class Frontends:
             self.serving.add(instance_id)
         elif verb == "stop":
             self.serving.discard(instance_id)
-        return {"public_key": PUBLIC_KEY, "has_software": True, "has_inputs": True}
+        return json.dumps({"public_key": PUBLIC_KEY, "has_software": True, "has_inputs": True})
 
     @contextlib.contextmanager
     def _open_channel(self, target):
@@ -131,8 +136,11 @@ class _Channel:
         self._replies = deque([b"Welcome!\n", f"{server.GREETING} {version}\n".encode()])
 
     def send(self, line):
+        self._replies.append(self.answer(line))
+
+    def answer(self, line):
         self._check()
-        self._replies.append(self._store.answer(line))
+        return self._store.answer(line)
 
     def receive(self):
         return self._replies.popleft()

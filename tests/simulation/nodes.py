@@ -1,6 +1,5 @@
 """Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
 
-import base64
 import re
 import subprocess
 from collections import defaultdict
@@ -48,11 +47,6 @@ def split_words(script):
     ]
 
 
-def decode_command(command):
-    script = base64.b64decode(command.rpartition(" ")[2]).decode()
-    return tuple(split_words(script.rpartition("; status=")[0]))
-
-
 class Nodes:
     """Replaces everything that would connect to a node. Roles and variables are still validated.
 
@@ -85,7 +79,7 @@ class Nodes:
     def output(self, target, command, seconds):
         """Model format-volume.sh, which has its own tests on real block devices."""
         self._on_call()
-        words = decode_command(command)
+        words = command.argv
         if "format-volume" in words:
             uuid, _, step, *_ = words[words.index("format-volume") + 1 :]
             if self.disks_hidden:
@@ -99,9 +93,10 @@ class Nodes:
     def _simulate_script(self, function, script):
         def call(settings, cluster, ask, *args):
             def answer(node, command):
-                ask(node, command)  # fails unless the master is running
-                words = decode_command(command)
-                return script(self.schedulers[cluster.name], *words[words.index("python3") + 5 :])
+                malformed = ask(node, command)  # fails unless the master is running
+                words = command.argv
+                output = script(self.schedulers[cluster.name], *words[words.index("python3") + 5 :])
+                return malformed or output
 
             return function(settings, cluster, answer, *args)
 

@@ -19,7 +19,6 @@ from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.timers import Timer
 from tests.support.providers import toy_cloud
 
-from elasticluster.cluster._managed import frontend
 from elasticluster.cluster._mirror.session import DisconnectedError
 from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.exceptions import ReadinessError, SetupProviderError
@@ -237,8 +236,12 @@ class Site:
         patch.setattr(ParamikoProber, "output", self._output)
         patch.setattr(ParamikoProber, "probe", self._probe)
         patch.setattr(Runner, "presents_pinned_key", lambda _, target: self.answers(target.instance_id))
-        patch.setattr(frontend, "send", self._make_fallible("node installer", frontend.send, ReadinessError))
-        patch.setattr(_Channel, "send", self._make_fallible("node store", _Channel.send, DisconnectedError))
+        patch.setattr(
+            Frontends, "install", self._make_fallible("node installer", Frontends.install, ReadinessError)
+        )
+        patch.setattr(
+            _Channel, "answer", self._make_fallible("node store", _Channel.answer, DisconnectedError)
+        )
         patch.setattr(self.nodes, "has_controller", self._has_controller)
         patch.setattr(AnsibleSetupProvider, "leave", self._leave)
         for name in ("setup", "busy", "leave"):
@@ -277,7 +280,7 @@ class Site:
 
     def _output(self, target, command, seconds):
         self.world.count_side_effect()
-        key, words = target.instance_id, simulated_nodes.decode_command(command)
+        key, words = target.instance_id, command.argv
         if not self.answers(key):
             if BUCKETS in words:
                 self.faults.blocked.add("node flush")

@@ -1,7 +1,5 @@
 """Scripted answers to the query for a node's pending bucket uploads."""
 
-import base64
-
 from elasticluster.ssh.probe import ParamikoProber
 
 SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0"  # noqa: S105
@@ -19,7 +17,7 @@ def add_bucket(world):
     answers, output = {}, ParamikoProber.output
 
     def answer(target, command, seconds):
-        if b" flush " not in base64.b64decode(command.split()[-1]):
+        if " flush " not in " ".join(command.argv):
             return output(target, command, seconds)
         rounds = answers.get(target.name, [""])
         if isinstance(result := rounds.pop(0) if len(rounds) > 1 else rounds[0], Exception):

@@ -85,29 +85,30 @@ def snippet(cluster: Cluster) -> str:
 
 
 def _gather_facts(cluster: Cluster, node: Node) -> Facts:
-    from elasticluster._util.remote import encode_command, extract_output
+    from elasticluster._util.remote import RemoteCommand
     from elasticluster.cli.gc3pie_facts import FACTS_SCRIPT, read_facts
+    from elasticluster.ssh.errors import RemoteError, UnreachableError
+    from elasticluster.ssh.runner import Runner
 
-    client = node.connect()
-    if client is None:
+    unreachable = ReadinessError(
+        f"Cannot log in to {node.name} of cluster `{cluster.name}`.",
+        hint=f"Run `{CommandLine('ssh', cluster.name)}` to see the SSH error.",
+    )
+    if not node.record.host_keys:  # version 1.x did not store them
+        cluster.update()
+    if not node.preferred_ip:
+        raise unreachable
+    # Keep the login environment, which GC3Pie also uses to find the scheduler.
+    command = RemoteCommand(["/bin/sh", "-c", FACTS_SCRIPT])
+    try:
+        with Runner() as runner:
+            return read_facts(runner.output(node.ssh_target(), command, _TIMEOUT))
+    except UnreachableError as error:
+        raise unreachable from error
+    except RemoteError as error:
         raise ReadinessError(
-            f"Cannot log in to {node.name} of cluster `{cluster.name}`.",
-            hint=f"Run `{CommandLine('ssh', cluster.name)}` to see the SSH error.",
-        )
-    with client:
-        # Keep the login environment, which GC3Pie also uses to find the scheduler.
-        command = encode_command(["/bin/sh", "-c", FACTS_SCRIPT])
-        _, output, errors = client.exec_command(command, timeout=_TIMEOUT)
-        try:
-            text, status = output.read().decode("utf-8", "replace"), output.channel.recv_exit_status()
-        except OSError as exc:  # timeout or lost connection
-            raise ReadinessError(f"{node.name} of cluster `{cluster.name}` is not responding.") from exc
-        if status:
-            reason = errors.read().decode("utf-8", "replace").strip()
-            raise ReadinessError(
-                f"Scheduler query failed on {node.name} of cluster `{cluster.name}`: {reason}"
-            )
-    return read_facts(extract_output(text))
+            f"Scheduler query failed on {node.name} of cluster `{cluster.name}`: {error.reason}"
+        ) from error
 
 
 def append(path: Path, text: str) -> None:

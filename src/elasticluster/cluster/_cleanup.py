@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.cluster._handle import Handle
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.jobs import UNFINISHED, JobSource
@@ -237,7 +238,7 @@ def _query_running(handle: Handle) -> Jobs:
 def _check_owners(handle: Handle, jobs: Jobs) -> Jobs:
     record, context = handle.record, handle.context()
 
-    def ask(name: str, command: str) -> str:
+    def ask(name: str, command: RemoteCommand | str) -> str:
         node = record.node(name)
         if node is None or not (node.address and node.host_keys):
             raise ReadinessError(f"node {name} is not running")

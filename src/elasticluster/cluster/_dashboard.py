@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from elasticluster._util.money import format_amount
-from elasticluster._util.remote import encode_command, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.cluster._costs import forecast_cost
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import Recorder
@@ -153,7 +153,7 @@ def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
 def _send(planned: Round, node: str, report: Json) -> None:
     script = f'printf %s "$1" >{FILE}.$$ && mv {FILE}.$$ {FILE} || {{ rm -f {FILE}.$$; exit 1; }}'
     text = json.dumps(report, ensure_ascii=False, separators=(",", ":"))
-    planned.ask(node, encode_command(isolate(["sh", "-c", script, "sh", text]), root=True))
+    planned.ask(node, RemoteCommand(isolate(["sh", "-c", script, "sh", text]), root=True))
 
 
 def _clean(text: str, secrets: Collection[str]) -> str:

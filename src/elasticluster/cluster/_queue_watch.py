@@ -7,10 +7,10 @@ import logging
 import threading
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, TypedDict
+from typing import TypedDict
 
-from elasticluster._util.remote import build_script_argv, encode_command, extract_output
-from elasticluster._util.replies import ReplyError, decode_reply
+from elasticluster._util.remote import RemoteCommand, build_script_argv, extract_output
+from elasticluster._util.replies import decode_reply
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.scaling.demand import QueueFiles
@@ -18,14 +18,10 @@ from elasticluster.engine.scaling.observe import QueueCheck, Round
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import SshTarget
 from elasticluster.setup.settings import PLAYBOOKS
-from elasticluster.ssh.connection import SshError
-from elasticluster.ssh.login import run_command
-from elasticluster.ssh.tunnel import logged_in
-
-if TYPE_CHECKING:
-    import paramiko
+from elasticluster.ssh.runner import Runner, Session
 
 _LEASE = 60  # seconds for which the remote command survives a connection that was lost without being closed
+_MAX_REPLY = 2**20  # bytes, including whatever the login shell prints
 _MIN_DELAY = 1  # seconds between a round or a check and the next check
 _MAX_DUTY_CYCLE = 0.05  # the share of the time that needless checks may take
 _MIN_COST = 5  # seconds of that budget that even a quick check uses
@@ -101,30 +97,31 @@ class FileWatch:
     def __init__(self, queues: Mapping[QueueFiles, SshTarget], delay: float) -> None:
         self.changed = False
         self._closed = threading.Event()
-        self._transports: list[paramiko.Transport] = []
+        self._sessions: dict[QueueFiles, Session] = {}
         for files, target in queues.items():
             threading.Thread(target=self._watch, args=(files, target, delay), daemon=True).start()
 
     def close(self) -> None:
         """Disconnect, which ends the remote commands."""
         self._closed.set()
-        for transport in self._transports:
-            transport.close()
+        for session in [*self._sessions.values()]:
+            session.close()
 
     def _watch(self, files: QueueFiles, target: SshTarget, delay: float) -> None:
         if self._closed.wait(delay):
             return
         argv = build_script_argv(PLAYBOOKS / "watch.py", [files.since, _LEASE, *files.patterns])
+        command = RemoteCommand(argv, root=True)
         try:
-            with logged_in(target) as transport:
-                self._transports.append(transport)
+            with Runner() as runner:  # its own, because leaving a session early closes the connection
                 while not (self._closed.is_set() or self.changed):
-                    result = run_command(transport, encode_command(argv, root=True), 2 * _LEASE)
-                    if result is None or result.returncode:
-                        _log.debug("The watch on %s has ended: %r", target.name, result and result.stderr)
-                        return
-                    output = extract_output(result.stdout.decode(errors="replace"))
+                    with runner.open(target, command, silence=2 * _LEASE, limit=_MAX_REPLY) as session:
+                        self._sessions[files] = session
+                        if self._closed.is_set():
+                            return
+                        output = extract_output(session.stdout.read().decode(errors="replace"))
+                        session.wait()
                     if decode_reply(_Watched, output, node=target.name, request="the queue watch")["changed"]:
                         self.changed = True
-        except (SshError, OSError, ReplyError) as error:
+        except ElastiClusterError as error:
             _log.debug("Cannot watch the queue on %s: %s", target.name, error)

@@ -10,7 +10,7 @@ from contextvars import copy_context
 from functools import partial
 from typing import Protocol
 
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.engine.ports import (
     CloudProvider,
     ClusterStore,
@@ -145,7 +145,7 @@ def _list_commands(
 
 def _run(cluster: ClusterRecord, context: _Context, node: NodeRecord, argv: Sequence[str]) -> str:
     target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-    return extract_output(context.prober.output(target, encode_command(argv, root=True), TIMEOUT))
+    return context.prober.output(target, RemoteCommand(argv, root=True), TIMEOUT)
 
 
 def _select_lines(text: str, name: str) -> str:

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Annotated, Any, TypeAlias, TypeVar
 
 from elasticluster._util.pool import run_all
-from elasticluster._util.remote import build_script_argv, encode_command, extract_output
-from elasticluster._util.replies import Flag, Line, decode_reply
+from elasticluster._util.remote import RemoteCommand, build_script_argv
+from elasticluster._util.replies import Flag, Line, decode_reply, within
 from elasticluster.engine.inspection.systems import Ask, Partition, SystemStatus, Worker
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord
@@ -34,7 +34,7 @@ def _to_integer(value: Any) -> int:
         raise ValueError("expected an integer") from None
 
 
-Integer: TypeAlias = Annotated[Any, _to_integer]
+Integer: TypeAlias = Annotated[Any, _to_integer, within(-(2**63), 2**63)]
 """A script may pass on a number as the scheduler prints it, in a string."""
 
 
@@ -128,7 +128,7 @@ def run_script(run_remote: Ask, node: str, script: Path, *args: object, root: bo
     Scripts of custom roles keep the login environment, which they may rely on.
     """
     argv = build_script_argv(script, args, isolated=script.is_relative_to(PLAYBOOKS))
-    return extract_output(run_remote(node, encode_command(argv, root=root)))
+    return run_remote(node, RemoteCommand(argv, root=root))
 
 
 def query_script(kind: type[T], ask: Ask, node: str, script: Path, *args: object, root: bool = False) -> T:

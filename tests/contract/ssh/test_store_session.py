@@ -45,7 +45,7 @@ def test_saving_is_rejected_until_the_lock_is_held(target, tmp_path):
 
 
 def test_changed_host_key_is_rejected(target, start_server):
-    with pytest.raises(DisconnectedError, match="Host key verification failed"):
+    with pytest.raises(DisconnectedError, match="is pinned for frontend001"):
         Session(replace(target, host_keys=(start_server().host_key,)))
 
 

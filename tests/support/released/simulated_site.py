@@ -1,6 +1,5 @@
 """A user, a cloud and machines, which can be saved as a sample and restored by a later version."""
 
-import base64
 import contextlib
 import itertools
 import json
@@ -15,6 +14,7 @@ import pytest
 import yaml
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
+from tests.support.local_runner import LocalRunner
 from tests.support.released.machine import Machine, read_tree, write_tree
 from tests.support.released.record import INPUTS
 
@@ -25,13 +25,10 @@ from elasticluster.providers.common.instances import Machine as Instance
 from elasticluster.providers.ssh.client import HostClient
 from elasticluster.setup import demand
 from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
 
 START = 1_767_225_600  # 2026-01-01
 HOSTS = {"alpha": "10.1.0.1", "beta": "10.1.0.2"}
-SSH = """#!/bin/sh
-until [ "${{1%% *}}" = exec ]; do shift; done  # skip the options and the destination
-exec "{shell}" "$*"
-"""
 _ROLE_QUERIES = [
     (owner, name, getattr(owner, name))
     for owner, name in [
@@ -58,14 +55,11 @@ class Site:
         patch.chdir(self.home)
         patch.setattr(time, "time", lambda: self.now)
         patch.setattr(ParamikoProber, "output", self._run_on_node)
-        patch.setattr(HostClient, "_run", lambda client, command, _: self._run_on_host(client, command))
+        patch.setattr(HostClient, "_pin_host_key", _pin_host_key)
         patch.setattr(MemoryProvider, "account", lambda _: "project")
         patch.setattr(MemoryProvider, "has_prices", lambda _: True)
         patch.setattr(MemoryProvider, "get_price", lambda *_: Price(hourly=2, source="list"))
-        ssh = SSH.format(shell=world.directory / "machines/frontend001/.enter")
-        write_tree(world.directory, {"bin/ssh": {"mode": "755", "text": ssh}})
-        patch.setenv("PATH", str(world.directory / "bin"), prepend=os.pathsep)
-        patch.setattr(subprocess.Popen, "__init__", _replace_ssh(world.directory / "bin/ssh"))
+        patch.setattr(Runner, "start", LocalRunner(self._enter_machine).start)
 
     def machine(self, name):
         with self._lock:
@@ -101,21 +95,19 @@ class Site:
         return machine.exists("/var/units/active/poweroff.target")
 
     def _runs_on_machine(self, command):
-        return self._runs_role_scripts or b"elasticluster-limits" in base64.b64decode(command.split()[-1])
+        return self._runs_role_scripts or "elasticluster-limits" in " ".join(command.argv)
 
     def _run_on_node(self, target, command, seconds):
         if target.name in self.unreachable:
             raise ReadinessError("connection refused")
         if not self._runs_on_machine(command):
             return self.world.nodes.output(target, command, seconds)
-        result = self.machine(target.name).run(command)
-        if result.returncode:
-            raise ReadinessError(result.stderr.decode())
-        return result.stdout.decode()
+        return Runner().output(target, command, seconds)
 
-    def _run_on_host(self, client, command):
-        client.target = replace(client.target, host_keys=("ssh-ed25519 AAAA",))
-        return self.machine(client.target.host).run(command)
+    def _enter_machine(self, target, command):
+        machine = self.machine(target.name)
+        machine.write({"/.now": f"{time.time():.0f}"})
+        return [machine.shell, command.encode()]
 
     def save(self, path, **observations):
         """Write a sample. Placeholders replace the secrets and the temporary directory."""
@@ -171,14 +163,8 @@ class Site:
         return sample
 
 
-def _replace_ssh(stand_in):
-    """Start the stand-in, which opens no connection, instead of OpenSSH, which the simulation rejects."""
-    start_process = subprocess.Popen.__init__
-
-    def start(process, args, *others, **options):
-        start_process(process, [str(stand_in), *args[1:]] if args[0] == "ssh" else args, *others, **options)
-
-    return start
+def _pin_host_key(client):
+    client.target = replace(client.target, host_keys=("ssh-ed25519 AAAA",))
 
 
 def _choose_placeholder(secret):

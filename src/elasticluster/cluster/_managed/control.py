@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Protocol
 
 from elasticluster._util.hints import CommandLine
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import layout
 from elasticluster.cluster._managed.local import LocalService
@@ -104,8 +104,8 @@ class FrontendService:
             if node is None or node.state is NodeState.PAUSED or not (node.address and node.host_keys):
                 raise ReadinessError("it is not running")
             target = build_ssh_target(record, node, context.store.key_pair(record))
-            command = encode_command(isolate(argv), root=True)
-            return extract_output(context.prober.output(target, command, _QUERY_TIMEOUT))
+            command = RemoteCommand(isolate(argv), root=True)
+            return context.prober.output(target, command, _QUERY_TIMEOUT)
         except ElastiClusterError as error:
             raise _UnreachableError(
                 f"Cannot reach the autoscaler on {self._node}: {error.message}",

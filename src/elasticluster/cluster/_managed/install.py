@@ -55,13 +55,13 @@ class Installation:
         self._save(node=self._node.name)
         # The metadata rule comes first, so that the identity is never open to all users.
         found = self._call("prepare", software=software.digest, inputs=copies.digest)
-        self._authorize(found.get("public_key"))
+        self._authorize(found["public_key"])
         access = self._send_identity()  # early, because a cloud takes time to apply it
-        if not found.get("has_software"):
+        if not found["has_software"]:
             handle.listener(Notice(f"Installing the autoscaler on {self._node.name} …"))
             proxy = find_proxy(handle.record, self._node)
             self._call("install", software, software=software.digest, proxy=proxy)
-        if not found.get("has_inputs"):
+        if not found["has_inputs"]:
             if inputs.named:
                 handle.listener(Notice(f"Copying files for the autoscaler: {format_names(inputs.named)}"))
             self._call("upload", copies, inputs=copies.digest)
@@ -107,8 +107,8 @@ class Installation:
         check_inputs(inputs, handle.cloud_access, handle.store.key_pair(handle.record).private_path)
         return inputs
 
-    def _authorize(self, key: Json) -> None:
-        if not (isinstance(key, str) and PUBLIC_KEY_RE.fullmatch(key)):
+    def _authorize(self, key: str) -> None:
+        if not PUBLIC_KEY_RE.fullmatch(key):
             raise self._build_error("generate a key for", "the reply is not an Ed25519 public key")
         self._save(public_key=key)
         handle = self._handle
@@ -155,7 +155,7 @@ class Installation:
         trial = {"record": encode(record), "settings": asdict(settings)}
         reply = self._call("verify", software=software, trial=trial)
         if reply.get("error"):
-            error = self._build_error("complete a trial run of", frontend.flatten(reply["error"]))
+            error = self._build_error("complete a trial run of", reply["error"])
             if reply.get("denied"):
                 grants = self._handle.cloud_provider.describe_grants(self._handle.record)
                 error.hint = f"{grants}\n{error.hint}".lstrip()
@@ -165,7 +165,7 @@ class Installation:
         handle = self._handle
         target = build_ssh_target(handle.record, self._node, handle.store.key_pair(handle.record))
         try:
-            return frontend.send(target, handle.known_hosts_file, verb, args, bundle)
+            return frontend.send(target, verb, args, bundle)
         except ReadinessError as error:
             raise self._build_error(_ACTIONS.get(verb, verb), error.message) from error
 

@@ -20,9 +20,7 @@ def protect_identity(record: ClusterRecord, context: Context) -> None:
         return
     target = build_ssh_target(record, node, store.key_pair(record))
     try:
-        frontend.send(
-            target, store.known_hosts_path(record.name), "protect", {"proxy": find_proxy(record, node)}
-        )
+        frontend.send(target, "protect", {"proxy": find_proxy(record, node)})
     except ReadinessError as error:  # the setup may provide what is missing, such as a package mirror
         context.tell(
             Warned(
@@ -43,7 +41,7 @@ def reinstall(mirror: ClusterRecord, store: ClusterStore) -> None:
     target = build_ssh_target(mirror, node, store.key_pair(mirror))
     args = {"software": software.digest, "proxy": find_proxy(mirror, node)}
     try:
-        frontend.send(target, store.known_hosts_path(mirror.name), "repair", args, software)
+        frontend.send(target, "repair", args, software)
     except ReadinessError as error:
         raise ClusterError(
             f"Could not reinstall the autoscaler on {node.name}: {error.message}",

@@ -4,34 +4,27 @@ from __future__ import annotations
 
 import contextlib
 import json
-import os
-import socket
-import subprocess
-import tempfile
 import threading
 from collections.abc import Callable, Iterator
-from functools import partial
-from pathlib import Path
-from typing import IO, Annotated, NotRequired, Protocol, TypedDict
+from typing import Annotated, NotRequired, Protocol, TypedDict
 
-from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
-from elasticluster._util.remote import encode_command, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import Line, ReplyError, convert_reply, decode_reply
-from elasticluster._util.subprocesses import child
 from elasticluster.exceptions import StateError
 from elasticluster.model import Json, SshTarget
 from elasticluster.naming import printable
+from elasticluster.ssh.errors import NoResponseError, RemoteError
+from elasticluster.ssh.runner import Runner
+from elasticluster.ssh.runner import Session as SshSession
 from elasticluster.state.server import GREETING, LEASE
 
 PING_INTERVAL = LEASE / 6
 
 _TIMEOUT = 30  # seconds for each reply
-_EXIT_TIMEOUT = 5  # seconds
 _LOSS_INTERVAL = 0.2  # seconds
 _MAX_REPLY = 2**27  # bytes
 _MAX_BANNER = 1000  # lines that the login scripts may print
 _MAX_MESSAGE = 500  # characters
-_SETTINGS = {**UNATTENDED, "ServerAliveInterval": "15", "LogLevel": "ERROR"}
 _FAILED = f"{GREETING} failed"
 _START = f"""if [ -d "$1" ] && [ -x "$0" ] || ls "$1"/*.json >/dev/null 2>&1
 then shift; "$@" || echo {_FAILED}
@@ -181,45 +174,32 @@ def build_server_argv() -> list[str]:
     return ["/bin/sh", "-c", _START, layout.PYTHON, layout.STORAGE, *server]
 
 
-def build_command(target: SshTarget, known_hosts: str) -> list[str]:
-    remote = encode_command(isolate(build_server_argv()), root=True)
-    return ["ssh", *connection_options(target, known_hosts, _SETTINGS), destination(target), remote]
-
-
 @contextlib.contextmanager
 def open_channel(target: SshTarget) -> Iterator[Channel]:
-    with contextlib.ExitStack() as stack:
+    """Start the server on a connection of its own, since the lock must outlast the cluster's connections."""
+    command = RemoteCommand(isolate(build_server_argv()), root=True)
+    with Runner() as runner, contextlib.ExitStack() as stack:
         try:
-            directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="elasticluster-")))
-            hosts = filter(None, (target, target.via))
-            pinned = directory / "known_hosts"  # the cluster's own file changes during an operation
-            pinned.write_text("".join(f"{host.name} {key}\n" for host in hosts for key in host.host_keys))
-            errors = stack.enter_context((directory / "errors").open("w+b"))
-            ours, theirs = map(stack.enter_context, socket.socketpair())
-            start = partial(
-                child, stdin=theirs, stdout=theirs, stderr=errors, env=os.environ | {**ENVIRONMENT}
-            )
-            ssh = stack.enter_context(start(build_command(target, str(pinned))))
-        except OSError as error:
-            raise DisconnectedError(f"cannot run ssh: {error.strerror}") from error
-        theirs.close()
-        ours.settimeout(_TIMEOUT)
-        yield _SocketChannel(ssh, ours, stack.enter_context(ours.makefile("rb")), errors)
+            session = stack.enter_context(runner.open(target, command, silence=_TIMEOUT, limit=None))
+        except RemoteError as error:
+            raise DisconnectedError(quote(error.reason)) from error
+        yield _SshChannel(session)
 
 
-class _SocketChannel:
-    def __init__(
-        self, ssh: subprocess.Popen[bytes], connection: socket.socket, reader: IO[bytes], errors: IO[bytes]
-    ) -> None:
-        self._ssh, self._connection, self._reader, self._errors = ssh, connection, reader, errors
+class _SshChannel:
+    def __init__(self, session: SshSession) -> None:
+        self._session = session
 
     def send(self, line: bytes) -> None:
         with self._translate_errors():
-            self._connection.sendall(line)
+            self._session.stdin.write(line)
+            self._session.stdin.flush()
 
     def receive(self) -> bytes:
         with self._translate_errors():
-            line = self._reader.readline(_MAX_REPLY)
+            line = self._session.stdout.readline(_MAX_REPLY)
+            if len(line) == _MAX_REPLY:
+                raise DisconnectedError(f"its store sent more than {_MAX_REPLY} bytes")
             if line == f"{_FAILED}\n".encode():
                 raise BrokenError(
                     f"the autoscaler's software fails: {self._read_last_error() or 'no output'}"
@@ -232,16 +212,12 @@ class _SocketChannel:
     def _translate_errors(self) -> Iterator[None]:
         try:
             yield
-        except TimeoutError as error:
+        except NoResponseError as error:
             raise DisconnectedError(f"no response within {_TIMEOUT} s") from error
         except (OSError, ValueError) as error:  # ValueError: another thread has closed the channel
             raise DisconnectedError(self._read_last_error() or "the connection was closed") from error
 
     def _read_last_error(self) -> str:
-        with contextlib.suppress(subprocess.TimeoutExpired):
-            self._ssh.wait(_EXIT_TIMEOUT)  # ssh can close its output before it writes the error
-        with contextlib.suppress(OSError, ValueError):
-            size = os.fstat(self._errors.fileno()).st_size
-            tail = os.pread(self._errors.fileno(), _MAX_MESSAGE, max(size - _MAX_MESSAGE, 0))
-            return quote(tail.decode(errors="replace").strip().rpartition("\n")[2])
-        return ""
+        with contextlib.suppress(RemoteError):
+            self._session.wait()  # the error may arrive after the end of the output
+        return quote(self._session.stderr.strip().rpartition("\n")[2][-_MAX_MESSAGE:])

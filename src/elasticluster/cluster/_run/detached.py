@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 
-from elasticluster._util.remote import encode_command, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.engine.scaling.observe import Round
 from elasticluster.engine.storage.scratch import get_scratch
 from elasticluster.engine.storage.uploads import has_writable_bucket
@@ -25,6 +25,6 @@ def report_finished_work(cluster: ClusterRecord, planned: Round) -> None:
     at_floor = all(len(cluster.of_kind(kind)) <= limits.floor for kind, limits in cluster.elastic.items())
     has_data = any(get_scratch(cluster, node) or has_writable_bucket(cluster, node) for node in cluster.nodes)
     if awaited and at_floor and not (has_work or has_data) and cluster.limits.pause_when_idle:
-        command = encode_command(isolate(["touch", str(RUN / FINISHED)]), root=True)
+        command = RemoteCommand(isolate(["touch", str(RUN / FINISHED)]), root=True)
         with contextlib.suppress(ElastiClusterError):  # the idle limit still applies
             planned.ask(cluster.timers.coordinator, command)

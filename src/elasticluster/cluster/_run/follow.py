@@ -92,11 +92,20 @@ class Follower:
         self._remote.call("cancel", reason=reason, follow_on=follow_on)
         self._cancel_deadline = self._clock.now() + OUTAGE_TIMEOUT
 
-    def wait(self) -> Outcome:
-        cluster, cancelled_by_user = self._remote.cluster, self._cancelled
-        self._scaler = Autoscaler(cluster, self._reload) if cluster.record.elastic else None
+    @contextlib.contextmanager
+    def keep_scaling(self) -> Iterator[contextlib.ExitStack]:
+        """Scale the cluster while a request in the block is stuck. The stack holds the autoscaler's lock."""
+        remote, outer = self._remote, self._remote.while_stuck
+        self._scaler = Autoscaler(remote.cluster, self._reload) if remote.cluster.record.elastic else None
         self._next_round, self._controlling = 0.0, False
         with contextlib.ExitStack() as stack:
+            stack.callback(setattr, remote, "while_stuck", outer)
+            remote.while_stuck = lambda: self._scale_while_stuck(stack)
+            yield stack
+
+    def wait(self) -> Outcome:
+        cancelled_by_user = self._cancelled
+        with self.keep_scaling() as stack:
             if not self._state:
                 self._scale(stack)  # at once, because the first reply waits for output
             summary, lists_jobs = self._wait_for_job(stack)
@@ -167,8 +176,12 @@ class Follower:
             self._stuck_checks = 0
         return state.get("reason", "")
 
+    def _scale_while_stuck(self, stack: contextlib.ExitStack) -> None:
+        self._progress = None  # an outage does not count as time that the job has failed to start
+        self._scale(stack)
+
     def _scale(self, stack: contextlib.ExitStack) -> None:
-        needs_nodes = self._state in ("", "queued", "stalled", "running") and not self._cancelled
+        needs_nodes = self._state in ("", "queued", "stalled", "running", "unknown") and not self._cancelled
         if self._managed or not (self._scaler and needs_nodes):
             return
         if self._clock.now() >= self._next_round or self._scaler.needs_round():

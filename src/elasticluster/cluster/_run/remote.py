@@ -1,23 +1,23 @@
-"""Send requests to ``playbooks/run/agent.py`` over SSH, retrying when the connection is lost."""
+"""Send requests to ``playbooks/run/agent.py`` over SSH, and outlast outages.
+
+A request whose connection is lost is repeated. One that is stuck, as on a hung ``/home``, is awaited instead:
+another would get stuck too, and even a new SSH session reads the home directory.
+"""
 
 from __future__ import annotations
 
 import contextlib
 import json
-import os
-import subprocess
-import tempfile
 from collections.abc import Callable
 from pathlib import Path
-from typing import IO, Any, TypeAlias, TypeVar
+from typing import IO, TypeAlias, TypeVar
 
-from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, connection_options, destination
-from elasticluster._util.remote import build_script_argv, encode_command
-from elasticluster._util.replies import ReplyError, decode_reply, flatten
-from elasticluster._util.subprocesses import child
+from elasticluster._util.remote import RemoteCommand, build_script_argv
+from elasticluster._util.replies import Line, ReplyError, decode_reply, flatten, reject_reply
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.replies import REPLIES
-from elasticluster.engine.events import Warned
+from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import (
     CloudProviderError,
@@ -26,22 +26,24 @@ from elasticluster.exceptions import (
     ReadinessError,
     StateError,
 )
-from elasticluster.model import Json, NodeState
-from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
+from elasticluster.model import Json, NodeState, SshTarget
 from elasticluster.playbooks.run import agent
-
-__all__ = ["OUTAGE_TIMEOUT", "DisconnectedError", "Remote", "flatten"]
+from elasticluster.playbooks.run.progress import STATUS
+from elasticluster.ssh.errors import ConnectionLostError, NoResponseError, UnreachableError
+from elasticluster.ssh.runner import Runner, Session
 
 T = TypeVar("T")
 _Transfer: TypeAlias = Callable[[IO[bytes]], None]
 
 OUTAGE_TIMEOUT = 900
-"""Seconds to wait for an unreachable master or scheduler."""
+"""Seconds to wait for an unreachable or stuck master or scheduler."""
 
 _RETRY_DELAY = 5  # seconds
 _MAX_INVALID = 3  # replies in a row
 _MAX_REPLY = 2**30  # bytes; a listing needs about 100 for each file
-_SETTINGS = {**UNATTENDED, "ServerAliveInterval": "15", "LogLevel": "ERROR"}
+_STATUS_INTERVAL = 5  # seconds between the agent's reports
+_STALL = 30  # seconds of silence after which a request counts as stuck
+_AGENT_FAILED = (1, 126, 127)  # any other exit status means that a signal has ended it
 
 
 class DisconnectedError(ReadinessError):
@@ -49,7 +51,11 @@ class DisconnectedError(ReadinessError):
 
 
 class Remote:
-    """The client of one run's agent."""
+    """The client of one run's agent.
+
+    Attributes:
+        while_stuck: called about once a second while a request is stuck.
+    """
 
     def __init__(self, cluster: Cluster, name: str) -> None:
         find = getattr(cluster.setup_provider, "find_job_script", None)
@@ -62,6 +68,8 @@ class Remote:
         self.master: str = found[0]
         self.clock = SystemClock()
         self.cluster = cluster
+        self.while_stuck: Callable[[], None] = lambda: None
+        self._obstacle, self._is_stuck, self._has_given_up = "", False, False
         self._header = {"name": name, "scheduler": build_script_argv(found[1], isolated=False)}
 
     def require_shared_home(self) -> None:
@@ -102,42 +110,77 @@ class Remote:
         self, verb: str, args: Json, *, write: _Transfer | None = None, read: _Transfer | None = None
     ) -> Json:
         """Send one request and return the reply. `write` and `read` transfer the data that follows each."""
-        reply, command = None, self._build_command()
-        if verb != "follow":  # a long transfer must prevent an idle pause, but polling must not
-            command.append(ACTIVE_FLAG)
-        with tempfile.TemporaryFile() as errors:
-            pipes: dict[str, Any] = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": errors}
-            process: Any
-            with child(command, env={**os.environ, **ENVIRONMENT}, **pipes) as process:
-                with contextlib.suppress(BrokenPipeError), process.stdin:  # the exit status explains it
-                    process.stdin.write(
-                        json.dumps({**self._header, "verb": verb, "args": args}).encode() + b"\n"
-                    )
-                    if write:
-                        write(process.stdin)
-                with contextlib.suppress(EOFError):
-                    reply = _read_reply(process.stdout, read)
-                process.stdout.read()
-                status = process.wait()
-            if status == 0 and reply is not None:
-                return self.decode(verb, reply)
-            errors.seek(0)
-            reason = flatten(errors.read().decode(errors="replace"))[-1000:] or f"exit status {status}"
-        if status not in (0, 1, 126, 127):  # SSH failed, or a signal ended either side
-            raise DisconnectedError(f"Lost the connection to {self.master}: {reason}")
-        raise ClusterError(f"{self.master}: {reason}")
+        # A long transfer must prevent an idle pause, but polling must not.
+        command = RemoteCommand(build_script_argv(Path(agent.__file__)), active=verb != "follow")
+        request = {**self._header, "verb": verb, "args": args, "interval": _STATUS_INTERVAL}
+        silence, self._obstacle = _STALL if self._has_given_up else OUTAGE_TIMEOUT, ""
+        runner, target = self._locate()
+        try:
+            with runner.open(
+                target, command, silence=silence, limit=None if read else _MAX_REPLY, on_silence=self._wait
+            ) as session:
+                reply = self._exchange(session, request, write, read)
+                status, reason = session.wait(), flatten(session.stderr)[-1000:]
+        except NoResponseError as error:
+            self._has_given_up = True
+            raise ReadinessError(self._describe_stall(silence)) from error
+        except (UnreachableError, ConnectionLostError) as error:
+            raise DisconnectedError(f"Lost the connection to {self.master}: {error.reason}") from error
+        if status in _AGENT_FAILED:
+            raise ClusterError(f"{self.master}: {reason or f'exit status {status}'}")
+        if status:
+            raise DisconnectedError(
+                f"Lost the connection to {self.master}: {reason or f'exit status {status}'}"
+            )
+        if self._is_stuck:
+            self.cluster.listener(Notice(f"{self.master} is responding again."))
+        self._is_stuck = self._has_given_up = False
+        return self.decode(verb, reply)
 
-    def decode(self, verb: str, line: bytes) -> Json:
+    def decode(self, verb: str, line: bytes | None) -> Json:
         request = f"the `{verb}` request of `run`"
+        if line is None:
+            raise reject_reply("it is incomplete", node=self.master, request=request)
         return decode_reply(REPLIES[verb], line, node=self.master, request=request, limit=_MAX_REPLY)
 
-    def _build_command(self) -> list[str]:
+    def _exchange(
+        self, session: Session, request: Json, write: _Transfer | None, read: _Transfer | None
+    ) -> bytes | None:
+        with contextlib.suppress(BrokenPipeError), session.stdin:  # the exit status explains it
+            session.stdin.write(json.dumps(request).encode() + b"\n")
+            if write:
+                write(session.stdin)
+        budget = _MAX_REPLY
+        while (line := session.stdout.readline(budget)).endswith(b"\n"):  # the login shell may print first
+            budget -= len(line)
+            if line.startswith(STATUS):
+                self._obstacle = decode_reply(
+                    Line, line.removeprefix(STATUS), node=self.master, request="`run`"
+                )
+            elif line.startswith(agent.REPLY):
+                with contextlib.suppress(EOFError):
+                    if read:
+                        read(session.stdout)
+                    return line.removeprefix(agent.REPLY)
+                break
+        return None
+
+    def _wait(self, silence: float) -> None:
+        if silence >= _STALL and not (self._is_stuck or self._has_given_up):
+            self._is_stuck = True
+            self.cluster.listener(Warned(f"{self._describe_stall(_STALL)} Waiting up to {OUTAGE_TIMEOUT} s."))
+        if self._is_stuck:
+            self.while_stuck()
+
+    def _describe_stall(self, seconds: float) -> str:
+        cause = f": {self._obstacle}." if self._obstacle else ". Check whether its /home has hung."
+        return f"{self.master} has not responded for {seconds:g} s{cause}"
+
+    def _locate(self) -> tuple[Runner, SshTarget]:
         node = self.cluster.get_node_by_name(self.master)
         if not node.preferred_ip:
             raise DisconnectedError(f"Node {self.master} has no address")
-        target = node.ssh_target()
-        options = connection_options(target, self.cluster.known_hosts_file, _SETTINGS)
-        return ["ssh", *options, destination(target), encode_command(build_script_argv(Path(agent.__file__)))]
+        return Handle.of(self.cluster).runner, node.ssh_target()
 
     def _require_running(self) -> None:
         cluster = self.cluster
@@ -151,12 +194,3 @@ class Remote:
             raise DisconnectedError(f"Cluster `{cluster.name}` was paused, by a command or a spending limit.")
         if node.failure and not node.address:
             raise DisconnectedError(f"Node {node.name} is down: {node.failure}")
-
-
-def _read_reply(stream: IO[bytes], read: _Transfer | None) -> bytes:
-    for line in stream:  # the login shell may print first
-        if line.startswith(agent.REPLY) and line.endswith(b"\n"):
-            if read:
-                read(stream)
-            return line.removeprefix(agent.REPLY)
-    raise EOFError

@@ -235,9 +235,10 @@ class Run:
             if state.record.phase == "upload":
                 self._upload()
             if state.record.phase == "job" and not self._submitted:
-                job = state.remote.call(
-                    "submit", watcher_label=ENCODED_COMMAND, scratch=self._list_fragile_mounts()
-                )
+                with Follower(state.remote, reload=self._reload).keep_scaling():
+                    job = state.remote.call(
+                        "submit", watcher_label=ENCODED_COMMAND, scratch=self._list_fragile_mounts()
+                    )
                 if job["id"]:
                     self._submitted = True
                     if job["is_new"]:

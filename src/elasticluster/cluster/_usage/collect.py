@@ -11,6 +11,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.cluster._history.losses import log_lost_nodes
 from elasticluster.cluster._usage.jobs import SavedJobs, decode_jobs, read_jobs, store_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
@@ -126,7 +127,7 @@ class Collector:
         if hurry and not login.proxy_command and login.probe_timeout == Login().probe_timeout:
             cluster = replace(cluster, login=replace(login, probe_timeout=LOGIN_TIMEOUT))
 
-        def ask(name: str, command: str) -> str:
+        def ask(name: str, command: RemoteCommand | str) -> str:
             node = cluster.node(name)
             if node is None or name in self._off or not (node.address and node.host_keys):
                 raise ReadinessError(f"node {name} is not running")

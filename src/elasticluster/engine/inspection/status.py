@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
@@ -278,7 +279,7 @@ def _query_systems(
     if not was_set_up(cluster):
         return (), controllers
 
-    def ask(name: str, command: str) -> str:
+    def ask(name: str, command: RemoteCommand | str) -> str:
         node, result = cluster.node(name), probed.get(name)
         if node is not None and node.state is NodeState.PAUSED:
             raise ReadinessError(f"node {name} is paused")

@@ -6,11 +6,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
-Ask: TypeAlias = Callable[[str, str], str]
-"""A function ``(node_name, command)`` that runs a shell command on a node and returns its stdout.
+from elasticluster._util.remote import RemoteCommand
 
-It raises :class:`~elasticluster.exceptions.ReadinessError` if the node does not answer in time, or the
-command fails.
+Ask: TypeAlias = Callable[[str, RemoteCommand | str], str]
+"""A function ``(node_name, command)`` that runs a command on a node and returns its stdout.
+
+A string goes to the login shell. The function raises :class:`~elasticluster.exceptions.ReadinessError` if the
+node does not answer in time, or the command fails.
 """
 
 BATCH = "batch"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ElastiClusterError
@@ -44,9 +44,9 @@ def _run_on_coordinator(cluster: ClusterRecord, context: Context, script: str) -
     node = cluster.node(cluster.timers.coordinator)
     if node is None or not node.address or not node.host_keys:
         return ""
-    command = encode_command(isolate(["sh", "-c", script]), root=True)
+    command = RemoteCommand(isolate(["sh", "-c", script]), root=True)
     try:
         target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-        return extract_output(context.prober.output(target, command, _TIMEOUT)).strip()
-    except (ElastiClusterError, ValueError):
+        return context.prober.output(target, command, _TIMEOUT).strip()
+    except ElastiClusterError:
         return ""

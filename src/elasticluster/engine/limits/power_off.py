@@ -7,7 +7,7 @@ import re
 from time import gmtime, strftime
 from typing import NamedTuple
 
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import decode_reply
 from elasticluster.engine.limits.deadlines import list_deadlines
 from elasticluster.engine.limits.sightings import BILLED, LAUNCH_TIME, PRECISION, Span
@@ -85,10 +85,10 @@ def log_power_off(cluster: ClusterRecord, context: Context, power_off: PowerOff)
 
 def read_power_off_time(cluster: ClusterRecord, context: Context, node: NodeRecord) -> float | None:
     """Return when a limit last powered a node off, 0 if none has, or None if the node does not answer."""
-    command = encode_command(isolate(["sh", "-c", _READ_TIME]), root=True)
+    command = RemoteCommand(isolate(["sh", "-c", _READ_TIME]), root=True)
     try:
         target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-        output = extract_output(context.prober.output(target, command, _TIMEOUT))
+        output = context.prober.output(target, command, _TIMEOUT)
         time = decode_reply(int, output, node=node.name, request="the query for its last power-off")
     except ReadinessError:
         return None

@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 
 from elasticluster._util.pool import run_all
-from elasticluster._util.remote import build_script_argv, encode_command, isolate
+from elasticluster._util.remote import RemoteCommand, build_script_argv, isolate
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
 from elasticluster.engine.limits.legacy_rules import UNDECLARED_RULES
 from elasticluster.engine.limits.ports import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
@@ -118,7 +118,7 @@ def run_as_root(
     def run(node: NodeRecord) -> tuple[str, str]:
         try:
             target = build_ssh_target(cluster, node, key)
-            context.prober.output(target, encode_command(build_command(node), root=True), _TIMEOUT)
+            context.prober.output(target, RemoteCommand(build_command(node), root=True), _TIMEOUT)
         except ReadinessError as error:
             return node.name, error.message
         return node.name, ""

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import decode_reply
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import get_node_size
@@ -76,14 +76,14 @@ class Round:
         report = json.dumps({"faults": faults, "transitions": transitions})
         for master in self.masters:
             with contextlib.suppress(ElastiClusterError):  # the next query reports the problem
-                self.ask(master, encode_command(isolate(["sh", "-c", script, "sh", report]), root=True))
+                self.ask(master, RemoteCommand(isolate(["sh", "-c", script, "sh", report]), root=True))
 
     def read_heartbeat_age(self) -> int | None:
         """Return the seconds since the last heartbeat, or None if there was none."""
         script = f"time=$(stat -c %Y {_HEARTBEAT_FILE}) && echo $(($(date +%s) - time))"
         for master in self.masters:
             with contextlib.suppress(ReadinessError):
-                output = extract_output(self.ask(master, encode_command(isolate(["sh", "-c", script]))))
+                output = self.ask(master, RemoteCommand(isolate(["sh", "-c", script])))
                 return decode_reply(int, output, node=master, request="the query for the last heartbeat")
         return None
 
@@ -129,7 +129,7 @@ def plan_round(
     present = plan_start(cluster, instances).present
     live = _with_live_addresses(cluster, present)
 
-    def ask(name: str, command: str) -> str:
+    def ask(name: str, command: RemoteCommand | str) -> str:
         return context.prober.output(_build_target(live, context, name), command, _SCRIPT_TIMEOUT)
 
     if present and reconcile(cluster, context, instances).paused_by:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 from typing import TypedDict
 
-from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import decode_reply
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -43,7 +43,7 @@ def find_in_scratch(
     """
     mount = get_scratch(cluster, node)
     target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-    command = encode_command(build_script_argv(_SCRIPT, [mount, *paths]))
-    output = extract_output(context.prober.output(target, command, _TIMEOUT))
+    command = RemoteCommand(build_script_argv(_SCRIPT, [mount, *paths]))
+    output = context.prober.output(target, command, _TIMEOUT)
     found = decode_reply(_Found, output, node=node.name, request="the search of its scratch space")["paths"]
     return tuple(path for path in paths if path in found)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from elasticluster._util.pool import run_all
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import decode_lines
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -96,10 +96,10 @@ class _Flush:
 
     def poll(self) -> None:
         cluster, context = self._cluster, self._context
-        command, started = encode_command(isolate([*_FLUSH, self._round]), root=True), context.clock.now()
+        command, started = RemoteCommand(isolate([*_FLUSH, self._round]), root=True), context.clock.now()
         try:
             target = build_ssh_target(cluster, self._node, context.store.key_pair(cluster))
-            output = extract_output(context.prober.output(target, command, _ROUND_TIMEOUT))
+            output = context.prober.output(target, command, _ROUND_TIMEOUT)
             found = decode_lines(_LINE, output, node=target.name, request="the query for pending uploads")
         except (KeypairError, ReadinessError) as error:
             self._errors += 1

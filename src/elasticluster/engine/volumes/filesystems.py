@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from importlib.resources import files
 
-from elasticluster._util.remote import encode_command, extract_output, isolate
+from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import decode_lines
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -84,5 +84,4 @@ class VolumeServer:
         """Run a command as root and return its output."""
         cluster, context = self.operation.cluster, self.operation.context
         target = build_ssh_target(cluster, self.node, context.store.key_pair(cluster))
-        encoded = encode_command(isolate(command), root=True)
-        return extract_output(context.prober.output(target, encoded, timeout))
+        return context.prober.output(target, RemoteCommand(isolate(command), root=True), timeout)

@@ -21,6 +21,7 @@ from typing import Any
 
 from elasticluster.playbooks.nodelib import poll, run
 from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
+from elasticluster.playbooks.run.progress import Reporter, kill
 from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
 from elasticluster.playbooks.run.workdir import WorkingDirectory
 
@@ -29,6 +30,8 @@ WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pa
 WATCH_SECONDS = 10  # between the watcher's queries, unless the role needs them more often
 WATCH_OUTAGE = 3600  # seconds of failed queries after which the watcher exits
 STAY_AWAKE = (*(("sudo", "-n") if os.getuid() else ()), "tee", "/var/lib/elasticluster-limits/awake-until")
+ACTION_TIMEOUTS = (120, 240, 480)  # seconds for each attempt at an action of job.py, except `submit`
+LENGTHY = ("prepare", "receive", "install", "list_changes", "hash", "send", "clean")  # requests
 REQUIRED: dict[str, tuple[str, Any]] = {  # the field that each action of job.py must print, and its types
     "describe": ("directives", list),
     "submit": ("id", (str, int, float)),
@@ -38,21 +41,27 @@ REQUIRED: dict[str, tuple[str, Any]] = {  # the field that each action of job.py
     "jobs": ("jobs", list),
 }
 
+reporter = Reporter()
+
 
 class RequestError(Exception):
     """A failure that is reported to the user."""
 
 
 def reply(**fields: Any) -> None:
+    reporter.mute()
     sys.stdout.buffer.write(REPLY + json.dumps(fields).encode() + b"\n")
+
+
+def find_home() -> Path:
+    return Path("/home") if Path.home() == Path("/root") else Path.home()  # /root is not shared
 
 
 class Agent:
     """The requests for one run. `scheduler` is the command line of the role's ``job.py``."""
 
     def __init__(self, name: str, scheduler: list[str]) -> None:
-        home = Path("/home") if Path.home() == Path("/root") else Path.home()  # /root is not shared
-        self.root = home.resolve() / "elasticluster-runs" / name
+        self.root = find_home().resolve() / "elasticluster-runs" / name
         self.work, self.tasks = self.root / "work", self.root / "tasks"
         self._files = WorkingDirectory(self.work, self.root / "baseline")
         self._scheduler = [sys.executable, "-I", *scheduler[1:]]
@@ -86,6 +95,7 @@ class Agent:
             if is_new := not self._load("job"):
                 (wrapper,) = (self.root / "wrapper").iterdir()
                 environment = {**read_login_environment(), "PWD": str(self.work)}
+                reporter.must_finish = True
                 self._save("job", {"error": "the node failed during submission, which was not repeated"})
                 try:
                     job = {
@@ -94,6 +104,7 @@ class Agent:
                 except RequestError as error:
                     job = {"error": f"submission failed: {error}"}
                 self._save("job", job)
+                reporter.must_finish = False
             job_id = self._load("job").get("id")
         if job_id and self._lists_jobs():
             with contextlib.suppress(OSError):  # the job may have filled the disk
@@ -293,10 +304,12 @@ class Agent:
             return {"state": "unknown", "reason": str(error)}
 
     def _call(self, *args: str, stdin: str = "", **options: Any) -> Any:
-        command = [*self._scheduler, *args]
-        done = subprocess.run(
-            command, input=stdin, capture_output=True, errors="replace", check=False, **options
-        )
+        for timeout in (None,) if args[0] == "submit" else ACTION_TIMEOUTS:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                done = self._run_action(args, stdin, timeout, **options)
+                break
+        else:
+            raise RequestError(f"`job.py {args[0]}` did not finish within {timeout} seconds")
         if done.returncode:
             raise RequestError(done.stderr.strip() or f"job.py exited with status {done.returncode}")
         field, kinds = REQUIRED.get(args[0], ("", object))
@@ -306,6 +319,22 @@ class Agent:
                 return output
         expected = f"a JSON object with `{field}`" if field else "JSON"
         raise RequestError(f"`job.py {args[0]}` printed {done.stdout[:200]!r}; expected {expected}")
+
+    def _run_action(
+        self, args: Sequence[str], stdin: str, timeout: float | None, **options: Any
+    ) -> subprocess.CompletedProcess[str]:
+        options.update(dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE), start_new_session=True)
+        with subprocess.Popen([*self._scheduler, *args], errors="replace", **options) as process:
+            reporter.action = args[0], process
+            try:
+                output = process.communicate(stdin, timeout)
+            except subprocess.TimeoutExpired:
+                kill(process)
+                process.wait()
+                raise
+            finally:
+                reporter.action = None
+        return subprocess.CompletedProcess(args, process.returncode, *output)
 
     @contextlib.contextmanager
     def _lock(self) -> Iterator[None]:
@@ -335,6 +364,8 @@ class Agent:
 
 if __name__ == "__main__":
     request = json.loads(sys.stdin.buffer.readline())
+    if "interval" in request:  # the watcher has no client
+        reporter.start(find_home(), is_lengthy=request["verb"] in LENGTHY, interval=request["interval"])
     try:
         getattr(Agent(request["name"], request["scheduler"]), request["verb"])(**request["args"])
     except (OSError, EOFError, RequestError) as failure:

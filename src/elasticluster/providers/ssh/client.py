@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from elasticluster._util.hostlist import parse_host
-from elasticluster._util.remote import build_script_argv, encode_command, extract_output
+from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import ReplyError, decode_reply
 from elasticluster.engine.hosts.footprint import HostUnreachableError
 from elasticluster.exceptions import InstanceError
@@ -18,8 +18,10 @@ from elasticluster.model import Json, Layer, Login, NodeSpec, SshTarget
 from elasticluster.naming import printable
 from elasticluster.setup.settings import PLAYBOOKS
 from elasticluster.ssh.connection import SshError, connect
+from elasticluster.ssh.errors import NoResponseError, RemoteError, ReplyTooLargeError
 from elasticluster.ssh.hostkeys import place
-from elasticluster.ssh.login import authenticate, host_key, load_key, run_command, session
+from elasticluster.ssh.login import authenticate, host_key, load_key, session
+from elasticluster.ssh.runner import Reply, Runner
 
 T = TypeVar("T")
 
@@ -62,28 +64,35 @@ class HostClient:
             InstanceError: the message gives the cause, without naming the host.
         """
         argv = build_script_argv(script, [] if request is None else [json.dumps(request)])
-        result = self._run(encode_command(argv, root=request is not None), timeout)
-        if result.returncode:
+        result = self._run(RemoteCommand(argv, root=request is not None), timeout)
+        if result.status:
             raise InstanceError(self._explain(result))
-        output = extract_output(result.stdout.decode(errors="replace"))
         try:
-            return decode_reply(kind, output, node=self.host, request=script.name)
+            return decode_reply(kind, result.stdout, node=self.host, request=script.name)
         except ReplyError as error:
             raise InstanceError(error.message.removeprefix(f"{self.host} ")) from error
 
-    def _run(self, command: str, timeout: float) -> subprocess.CompletedProcess[bytes]:
-        is_pinned = bool(self.target.host_keys)
-        known, revoked = ((), ()) if is_pinned else look_up_host_keys(self.target.host, self.target.port)
-        target = self.target if is_pinned else replace(self.target, host_keys=known)
+    def _run(self, command: RemoteCommand, timeout: float) -> Reply:
+        if not self.target.host_keys:
+            self._pin_host_key()
+        try:
+            with Runner() as runner:
+                return runner.run(self.target, command, timeout=timeout)
+        except (NoResponseError, ReplyTooLargeError) as error:
+            raise InstanceError(error.reason) from error
+        except RemoteError as error:
+            raise HostUnreachableError(f"is unreachable: {error.reason}") from error
+
+    def _pin_host_key(self) -> None:
+        known, revoked = look_up_host_keys(self.target.host, self.target.port)
+        target = replace(self.target, host_keys=known)
         try:
             connection = connect(target)
             with session(connection) as transport:
                 if host_key(transport) in revoked:
                     raise InstanceError("presented a host key that known_hosts marks as revoked")
                 authenticate(transport, connection, load_key(target.key_path))
-                if not is_pinned:
-                    self.target, self.is_new = replace(target, host_keys=(host_key(transport),)), not known
-                result = run_command(transport, command, timeout)
+                self.target, self.is_new = replace(target, host_keys=(host_key(transport),)), not known
         except SshError as error:
             if error.failure.layer is Layer.HOST_KEY and known:
                 remove = f"ssh-keygen -R '{place(target.host, target.port)}'"
@@ -91,17 +100,13 @@ class HostClient:
                     f"does not match known_hosts: {error.failure.message}. If it was reinstalled: {remove}"
                 ) from error
             raise HostUnreachableError(f"is unreachable: {error.failure.message}") from error
-        if result is None:
-            raise InstanceError(f"did not respond within {timeout:g} s")
-        return result
 
-    def _explain(self, result: subprocess.CompletedProcess[bytes]) -> str:
-        errors = result.stderr.decode(errors="replace").strip()
-        lines = [line for line in errors.splitlines() if "unable to resolve host" not in line]
-        last = printable(lines[-1] if lines else f"exit status {result.returncode}")
+    def _explain(self, result: Reply) -> str:
+        lines = [line for line in result.stderr.strip().splitlines() if "unable to resolve host" not in line]
+        last = printable(lines[-1] if lines else f"exit status {result.status}")
         if "sudo" in last:
             return f"has no passwordless sudo for user {self.target.user} ({last})"
-        if result.returncode == _COMMAND_NOT_FOUND or "SyntaxError" in last or "'ip'" in last:
+        if result.status == _COMMAND_NOT_FOUND or "SyntaxError" in last or "'ip'" in last:
             return f"needs Python 3.9 or later and iproute2 ({last})"
         return f"failed: {last}"
 

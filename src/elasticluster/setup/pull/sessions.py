@@ -19,16 +19,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
-from elasticluster._util.openssh import (
-    ENVIRONMENT,
-    NO_FILES,
-    UNATTENDED,
-    destination,
-    options,
-    quote_path,
-)
-from elasticluster._util.openssh import settings as settings_of
-from elasticluster._util.remote import build_script_argv, encode_command
+from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, build_ssh_argv, share
+from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import ReplyError, convert_reply, decode_reply, reject_reply
 from elasticluster._util.subprocesses import child
 from elasticluster.engine.ports import SetupJob
@@ -280,19 +272,24 @@ def open_sessions(
     """Prepare for sessions with the named nodes, using the same SSH settings as Ansible."""
     nodes = [node for node in get_active_nodes(job) if node.name in names]
     targets = {target.name: target for target in build_ssh_targets(job.cluster, nodes, job.key)}
-    agent = encode_command(build_script_argv(AGENT), root=settings.become)
-    program = settings.ansible.get("ansible_ssh_executable", "ssh")
-    given = shlex.split(settings.ansible.get("ansible_ssh_args", ""))
+    agent = RemoteCommand(build_script_argv(AGENT), root=settings.become)
+    program = settings.ansible.get("ansible_ssh_executable", "")
+    given = ["-T", *shlex.split(settings.ansible.get("ansible_ssh_args", ""))]
     timeout = settings.ansible.get("ansible_timeout", UNATTENDED["ConnectTimeout"])
     own = {**_SSH_SETTINGS, "ConnectTimeout": timeout}
 
     def build_command(conversation: Conversation) -> list[str]:
         name = conversation.node
-        target, gateway = targets[name], {**UNATTENDED}
-        if name in sockets:
-            gateway |= {"ControlMaster": "no", "ControlPath": quote_path(sockets[name])}
-        values = {"Port": str(target.port), **settings_of(target, job.known_hosts_path, gateway), **own}
-        return [program, *NO_FILES, "-T", *given, *options(values), destination(target), agent]
+        gateway = {**UNATTENDED, **(share(sockets[name]) if name in sockets else {})}
+        return build_ssh_argv(
+            targets[name],
+            job.known_hosts_path,
+            own,
+            agent,
+            program=program,
+            given=given,
+            gateway_settings=gateway,
+        )
 
     logins = _MAX_PROXIES if job.cluster.login.proxy_command else _MAX_CONNECTING
     limit = count_sessions(settings, job)
