@@ -222,7 +222,6 @@ OTHER_PARSERS = {
     ),
     "the local Ansible run": ("setup/events.py",),
     "the client's requests": ("playbooks/", "cluster/_managed/service.py", "cluster/_managed/background.py"),
-    "not yet moved": ("ssh/copy.py",),
 }
 
 

@@ -89,7 +89,7 @@ class Remote:
 
     def retry(self, action: Callable[[], T]) -> T:
         """Repeat `action` while the master is unreachable, unless it has been paused or destroyed."""
-        deadline, invalid = None, 0
+        deadline, invalid, self._has_given_up = None, 0, False
         while True:
             started = self.clock.now()
             try:
@@ -122,7 +122,7 @@ class Remote:
                 reply = self._exchange(session, request, write, read)
                 status, reason = session.wait(), flatten(session.stderr)[-1000:]
         except NoResponseError as error:
-            self._has_given_up = True
+            self._is_stuck, self._has_given_up = False, True  # the cleanup must not wait as long again
             raise ReadinessError(self._describe_stall(silence)) from error
         except (UnreachableError, ConnectionLostError) as error:
             raise DisconnectedError(f"Lost the connection to {self.master}: {error.reason}") from error
