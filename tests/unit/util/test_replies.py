@@ -218,7 +218,7 @@ OTHER_PARSERS = {
     "our own files, which may have been copied from a frontend": (
         *("state/", "cluster/_usage/jobs.py", "cluster/_usage/totals.py", "engine/limits/sightings.py"),
         *("engine/inspection/summary.py", "engine/progress/timeline.py", "_api/bundle.py"),
-        "cluster/_mirror/history.py",
+        *("cluster/_mirror/history.py", "cluster/_block.py"),
     ),
     "the local Ansible run": ("setup/events.py",),
     "the client's requests": ("playbooks/", "cluster/_managed/service.py", "cluster/_managed/background.py"),
