@@ -275,7 +275,7 @@ def test_invalid_template_is_skipped_with_a_warning(config, caplog, read, snapsh
     Path(config).write_text(f"{good}[cluster/half]\ncloud=here\n[clutser/x]\n")
     line = len(good.splitlines()) + 1
     assert read(config) == READ
-    told = [record.getMessage() for record in caplog.records if record.module == "creator"]
+    told = [record.getMessage() for record in caplog.records if record.module == "_creator"]
     assert [text.splitlines()[:2] for text in told] == [
         [snapshot("half"), snapshot(f"{config}:{line}", "[cluster/half]", "[login/")],
         [
