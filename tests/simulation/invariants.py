@@ -74,6 +74,7 @@ class Step:
 
     def check(self, nodes):
         assert self.result.code != os.EX_SOFTWARE, "internal error"
+        assert "Unexpected error" not in self.result.output, "internal error"  # `run` has its own exit code
         self._check_deleted_instances(nodes.homes)
         self._check_deleted_storage()
         self._check_ended_jobs(nodes.jobs)
