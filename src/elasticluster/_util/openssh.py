@@ -93,21 +93,19 @@ def build_ssh_argv(
     extra_settings: Mapping[str, str] = NOTHING,
     command: RemoteCommand | None = None,
     *,
-    program: str = "ssh",
     given: Sequence[str] = (),
     gateway_settings: Mapping[str, str] | None = None,
 ) -> list[str]:
     """Return the command line that connects to a node.
 
     Args:
-        program: a replacement for ``ssh``.
         given: options that take precedence over all settings.
         gateway_settings: the settings for the connection to the gateway; by default, `extra_settings`.
     """
     if target.via and gateway_settings is not None:
         proxy = build_proxy_command(target.via, known_hosts, gateway_settings)
         extra_settings = {**extra_settings, "ProxyCommand": proxy}
-    argv = build_ssh_options(target, known_hosts, extra_settings, given, program or "ssh")
+    argv = build_ssh_options(target, known_hosts, extra_settings, given)
     return [*argv, destination(target), *([command.encode()] if command else [])]
 
 

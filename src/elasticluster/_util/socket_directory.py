@@ -14,12 +14,12 @@ from secrets import token_urlsafe
 # A socket's path has at most 104 bytes on macOS, of which ssh needs 17 for a suffix. It also treats `%` and
 # spaces specially.
 _SAFE_PATH_RE = re.compile(r"[\w./-]{1,60}", re.ASCII)
-_SOCKETS = "cp"
+SOCKETS = "cp"
 _WATCHDOG = f"""
 trap '' HUP INT TERM
 read -r successor
 while [ "$successor" ] && kill -s 0 "$successor"; do sleep 1; done
-for socket in "$1/{_SOCKETS}"/*; do
+for socket in "$1/{SOCKETS}"/*; do
   [ ! -S "$socket" ] || ssh -F none -O exit -o ControlPath="$socket" node &
 done
 wait
@@ -40,7 +40,7 @@ class SocketDirectory:
     def __init__(self) -> None:
         parent = tempfile.gettempdir()
         self.path = Path(parent if _SAFE_PATH_RE.fullmatch(parent) else "/tmp") / f"ec-{token_urlsafe(6)}"  # noqa: S108
-        self.sockets = self.path / _SOCKETS
+        self.sockets = self.path / SOCKETS
         self._watchdog = subprocess.Popen(
             ["/bin/sh", "-c", _WATCHDOG, "clean-up", str(self.path)],
             stdin=subprocess.PIPE,

@@ -5,17 +5,15 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-import re
 import shutil
 import subprocess
 import sys
-import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from secrets import token_urlsafe
 
 from elasticluster._util.openssh import ENVIRONMENT
+from elasticluster._util.socket_directory import SOCKETS, SocketDirectory
 from elasticluster._util.subprocesses import child
 from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Listener
@@ -79,15 +77,7 @@ _NO_PROMPTS = dict.fromkeys(  # a prompt would hang the run
     "False",
 )
 _ALL_TAGS = {"ANSIBLE_RUN_TAGS": "all", "ANSIBLE_SKIP_TAGS": "never"}  # overrides ansible.cfg
-_SAFE_PATH_RE = re.compile(r"[\w./-]{1,60}")
 _SETTINGS = "ansible.cfg"
-_SOCKETS = "cp"
-_CLEAN_UP = f"""
-read -r _
-for socket in "$1/{_SOCKETS}"/*; do ssh -F none -O exit -o ControlPath="$socket" node & done
-wait
-rm -rf "$1"
-"""
 
 
 def inventory_path(settings: Settings, cluster: str) -> Path | None:
@@ -225,28 +215,9 @@ def _check_files(program: str, playbooks: Iterable[str]) -> None:
 
 @contextlib.contextmanager
 def _create_run_dir() -> Iterator[Path]:
-    """Create a private temporary directory.
-
-    A watchdog shell closes the SSH control sockets and deletes the directory, even if this process is
-    killed with SIGKILL.
-    """
-    temp_dir = tempfile.gettempdir()
-    # Socket paths have a length limit, and ssh treats `%` and spaces specially.
-    run_dir = Path(temp_dir if _SAFE_PATH_RE.fullmatch(temp_dir) else "/tmp") / f"ec-{token_urlsafe(6)}"  # noqa: S108
-    cleaner = subprocess.Popen(
-        ["/bin/sh", "-c", _CLEAN_UP, "clean-up", str(run_dir)],
-        stdin=subprocess.PIPE,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        process_group=0,
-    )
-    try:
-        run_dir.mkdir(mode=0o700)  # create it only once the watchdog is running
-        (run_dir / _SOCKETS).mkdir()
-        (run_dir / _SETTINGS).touch()
-        yield run_dir
-    finally:
-        cleaner.communicate()
+    with contextlib.closing(SocketDirectory()) as directory:
+        (directory.path / _SETTINGS).touch()
+        yield directory.path
 
 
 def _write_inventories(
@@ -330,7 +301,7 @@ def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, s
         "ANSIBLE_ROLES_PATH": f"{roles}:{SOFTWARE_ROLES}",  # last, so that custom roles take precedence
         "ANSIBLE_LIBRARY": _prepend(merged | library, "ANSIBLE_LIBRARY", str(PLAYBOOKS / "library"), ":"),
         # Runs that shared this directory would close each other's connections.
-        "ANSIBLE_SSH_CONTROL_PATH_DIR": str(run_dir / _SOCKETS),
+        "ANSIBLE_SSH_CONTROL_PATH_DIR": str(run_dir / SOCKETS),
         "ANSIBLE_LOCAL_TEMP": str(run_dir / "tmp"),
         # Ansible requires UTF-8, and macOS has no C.UTF-8 locale.
         "LC_ALL": "en_US.UTF-8" if sys.platform == "darwin" else "C.UTF-8",

@@ -273,7 +273,7 @@ def open_sessions(
     nodes = [node for node in get_active_nodes(job) if node.name in names]
     targets = {target.name: target for target in build_ssh_targets(job.cluster, nodes, job.key)}
     agent = RemoteCommand(build_script_argv(AGENT), root=settings.become)
-    program = settings.ansible.get("ansible_ssh_executable", "")
+    program = settings.ansible.get("ansible_ssh_executable")
     given = ["-T", *shlex.split(settings.ansible.get("ansible_ssh_args", ""))]
     timeout = settings.ansible.get("ansible_timeout", UNATTENDED["ConnectTimeout"])
     own = {**_SSH_SETTINGS, "ConnectTimeout": timeout}
@@ -281,15 +281,10 @@ def open_sessions(
     def build_command(conversation: Conversation) -> list[str]:
         name = conversation.node
         gateway = {**UNATTENDED, **(share(sockets[name]) if name in sockets else {})}
-        return build_ssh_argv(
-            targets[name],
-            job.known_hosts_path,
-            own,
-            agent,
-            program=program,
-            given=given,
-            gateway_settings=gateway,
+        default, *arguments = build_ssh_argv(
+            targets[name], job.known_hosts_path, own, agent, given=given, gateway_settings=gateway
         )
+        return [program or default, *arguments]
 
     logins = _MAX_PROXIES if job.cluster.login.proxy_command else _MAX_CONNECTING
     limit = count_sessions(settings, job)
