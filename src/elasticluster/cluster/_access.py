@@ -74,8 +74,8 @@ def build_request(
     **output: Any,
 ) -> Request:
     """Validate the arguments of :meth:`Cluster.exec`, so that no error comes after the command has run."""
-    directory = os.fspath(cwd) if isinstance(cwd, os.PathLike) else cwd
-    if not isinstance(directory, str | None) or "\0" in (directory or ""):
+    directory: object = os.fspath(cwd) if isinstance(cwd, os.PathLike) else "" if cwd is None else cwd
+    if not isinstance(directory, str) or "\0" in directory:
         raise UsageError(f"Invalid `cwd` {cwd!r}; expected a path on the node.")
     try:
         stdin = (
@@ -84,17 +84,13 @@ def build_request(
     except (TypeError, UnicodeError) as error:
         raise UsageError(f"Invalid `input`; expected a string or bytes: {error}.") from error
     try:
-        b"\xff".decode(errors=output["errors"])
+        codecs.lookup_error(output["errors"])
     except (LookupError, TypeError) as error:
         raise UsageError(
             f"Invalid `errors` {output['errors']!r}; expected a name such as 'strict'."
         ) from error
-    except UnicodeError:
-        pass
     seconds = None if timeout is None else parse_timeout("timeout", timeout)
-    return Request(
-        command=parse_command(command), stdin=stdin, timeout=seconds, cwd=directory or "", **output
-    )
+    return Request(command=parse_command(command), stdin=stdin, timeout=seconds, cwd=directory, **output)
 
 
 def upload(
