@@ -242,7 +242,7 @@ def test_all_commands_pass_same_arguments_to_proxy_command(proxied: Any, command
     calls(proxied)
     proxied.ok(*command)
     given = calls(proxied)
-    assert len(given) >= 2  # one is a probe
+    assert len(given) >= 1 + (command[0] == "setup")  # its probe makes a call too
     assert {re.sub(r" \d+ ", " PORT ", line, count=1) for line in given} == {
         "127.0.0.1 PORT debian frontend001 100% +%s"
     }
