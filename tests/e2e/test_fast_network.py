@@ -7,6 +7,7 @@ import os
 
 import pytest
 from tests.clouds.ec2.managed import managed_cloud
+from tests.clouds.ec2.server import DEBIAN
 from tests.support.e2e.managed import NAME, ManagedCluster
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
@@ -25,9 +26,12 @@ def test_worker_joins_the_cluster_only_if_its_fast_network_adapter_works(tmp_pat
     with managed_cloud(f"ec-test-fabric-{os.getpid()}") as cloud:
         cluster = ManagedCluster(cloud, tmp_path)
         cluster.configure(autoscaler=None, scale_down_after=None, compute_nodes="1", compute_nodes_max=None)
+        image = cloud.server.client().copy_image(  # Debian's own images are rejected
+            SourceImageId=DEBIAN, SourceRegion=cloud.server.region, Name="debian-13-with-efa"
+        )
         with (tmp_path / ".elasticluster/config").open("a") as config:
             config.write(f"[cluster/{NAME}/compute]\nflavor=c5n.18xlarge\nfast_network=yes\n")
-            config.write("availability_zone=us-east-1a\n")
+            config.write(f"availability_zone=us-east-1a\nimage_id={image['ImageId']}\n")
 
         def expect_failure(command, reason):
             result = cluster.run(command, NAME)

@@ -8,7 +8,8 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field, replace
+from pathlib import Path
 from typing import Any
 
 from tests.clouds.ec2.cloud import ACCOUNT, Cloud
@@ -33,11 +34,12 @@ class Access:
 
 def authorize(cloud: Cloud, call: Call, principal: str, policies: Sequence[Policy]) -> None:
     """Refuse a call unless the policies allow it."""
-    statements = [statement for policy in policies for statement in policy["Statement"]]
     for access in _list_accesses(cloud, call):
-        context = {"aws:RequestedRegion": call.region, **access.context}
-        effects = {item["Effect"] for item in statements if _applies(item, access, context)}
-        if effects != {"Allow"}:
+        check = replace(access, context={"aws:RequestedRegion": call.region, **access.context})
+        if log := cloud.settings.authorization_log:
+            with Path(log).open("a", encoding="utf-8") as file:
+                file.write(json.dumps({"policies": policies, "access": asdict(check)}) + "\n")
+        if not is_allowed(policies, check):
             raise Refusal(
                 "UnauthorizedOperation" if call.service == "ec2" else "AccessDenied",
                 f"User: {principal} is not authorized to perform: {access.action} on resource: "
@@ -46,13 +48,18 @@ def authorize(cloud: Cloud, call: Call, principal: str, policies: Sequence[Polic
             )
 
 
+def is_allowed(policies: Sequence[Policy], access: Access) -> bool:
+    statements = (statement for policy in policies for statement in policy["Statement"])
+    return {item["Effect"] for item in statements if _applies(item, access)} == {"Allow"}
+
+
 def list_role_policies(cloud: Cloud, role: str) -> list[Policy]:
     found = next((known for known in cloud.iam.roles.values() if known.name == role), None)
     return [json.loads(text) for text in found.policies.values()] if found else []
 
 
-def _applies(statement: Mapping[str, Any], access: Access, context: Mapping[str, str]) -> bool:
-    conditions = statement.get("Condition", {})
+def _applies(statement: Mapping[str, Any], access: Access) -> bool:
+    conditions, context = statement.get("Condition", {}), access.context
     assert {*statement} <= {"Sid", "Effect", "Action", "Resource", "Condition"}, "not implemented"
     assert {*conditions} <= {"StringEquals"}, "not implemented"
     return (

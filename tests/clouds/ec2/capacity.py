@@ -83,9 +83,10 @@ def _check_target(cloud: Cloud, call: Call, zone: str) -> None:
     found, given = _find(cloud, call.reservation), call.parameters
     group = found.get("placementGroupArn", "").rpartition("/")[2]
     market = "capacity-block" if found["reservationType"] == "capacity-block" else None
+    market = "interruptible-capacity-reservation" if found.get("interruptible") == "true" else market
     expected = (found["instanceType"], found["availabilityZone"], market, "active")
     if expected != (given["InstanceType"], zone, given.get(_MARKET), found["state"]) or (
-        (group or market) and given.get("Placement.GroupName", "") != group
+        (group or market == "capacity-block") and given.get("Placement.GroupName", "") != group
     ):
         raise Refusal("InvalidParameterValue", "Capacity Reservation's attributes do not match the request.")
 

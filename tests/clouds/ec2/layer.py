@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 import socket
 import threading
 import time
@@ -40,6 +41,7 @@ class Layer:
         self._moto = moto
         self._cloud = cloud
         self._keys = keys
+        self._without_mfa: set[str] = set()  # the access keys of such sessions
         self._metadata = Metadata(cloud, region)
         self._throttle: Throttle | None = None
         self._work = threading.Lock()  # moto is not thread-safe
@@ -97,7 +99,7 @@ class Layer:
         with self._work:
             self._cloud.tick(call.region)
             self._authorize(call)
-            rule = RULES.get(call.action)
+            rule = self._start_session if call.action == "GetSessionToken" else RULES.get(call.action)
             done = rule(self._cloud, call, self._ask_moto) if rule else self._ask_moto(call)
         if fault and fault.then_down:
             self.go_down(fault.then_down)
@@ -108,6 +110,18 @@ class Layer:
     def _ask_moto(self, call: Call) -> Answer:
         return call.to(self._moto)
 
+    def _start_session(self, _cloud: Cloud, call: Call, _done: object) -> Answer:
+        """GetSessionToken: the credentials can call IAM only if MFA was used (STS API Reference)."""
+        key = f"ASIA{secrets.token_hex(8).upper()}"
+        self._keys[key] = secrets.token_hex(20)
+        if "TokenCode" not in call.parameters:
+            self._without_mfa.add(key)
+        fields = {"AccessKeyId": key, "SecretAccessKey": self._keys[key], "SessionToken": key.lower()}
+        inner = "".join(f"<{name}>{value}</{name}>" for name, value in fields.items())
+        return Answer.of(
+            call.action, f"<GetSessionTokenResult><Credentials>{inner}</Credentials></GetSessionTokenResult>"
+        )
+
     def _authenticate(self, call: Call) -> None:
         """Verify the signature (General Reference, "Signature Version 4"; API Reference, "Error codes")."""
         secret = self._keys.get(call.access_key)
@@ -116,6 +130,10 @@ class Layer:
             secret = session.secret
         if secret is None or _signature(call, secret) not in call.environ.get("HTTP_AUTHORIZATION", ""):
             raise Refusal("AuthFailure", "AWS was not able to validate the provided access credentials", 401)
+        if call.service == "iam" and call.access_key in self._without_mfa:
+            raise Refusal(
+                "InvalidClientTokenId", "The security token included in the request is invalid", 403
+            )
 
     def _authorize(self, call: Call) -> None:
         if session := self._metadata.sessions.get(call.access_key):

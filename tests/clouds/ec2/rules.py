@@ -13,7 +13,7 @@ from html import escape
 from typing import Any
 
 from moto.ec2.models.instance_types import INSTANCE_TYPES
-from tests.clouds.ec2 import capacity
+from tests.clouds.ec2 import capacity, quotas
 from tests.clouds.ec2.cloud import PENDING, RUNNING, SHUTTING_DOWN, STOPPED, STOPPING, TERMINATED, Cloud
 from tests.clouds.ec2.messages import LISTED, NAMESPACE, Answer, Call, Refusal
 
@@ -64,6 +64,7 @@ def run_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
             if instance.id in made:
                 cloud.launched(instance)
                 instance.capacity_reservation_id = call.reservation or None
+                instance.cpu_options = quotas.build_cpu_options(instance.instance_type)
         if group := call.parameters.get("Placement.GroupName"):
             cloud.placed |= dict.fromkeys(made, group)
         if token:
@@ -194,17 +195,9 @@ def _granted(cloud: Cloud, call: Call) -> int:
     free = cloud.settings.capacity.get(zone, most)
     if zone in cloud.settings.capacity:
         free -= sum(instance.availability_zone == zone for instance in present)
-    allowed, limit = most, cloud.settings.vcpu_limit
-    if limit is not None:
-        used = sum(_vcpus(instance.instance_type) for instance in present)
-        allowed = (limit - used) // _vcpus(call.parameters["InstanceType"])
-    if allowed < least:
-        raise Refusal(
-            "VcpuLimitExceeded",
-            f"You have requested more vCPU capacity than your current vCPU limit of {limit} allows for the "
-            "instance bucket that the specified instance type belongs to. Please visit "
-            "http://aws.amazon.com/contact-us/ec2-request to request an adjustment to this limit.",
-        )
+    vcpus = quotas.count_vcpus(call.parameters.get("InstanceType", ""))
+    left = quotas.count_free_vcpus(cloud, call, least * vcpus)
+    allowed = most if left is None else left // vcpus
     if free < least:
         flavor = call.parameters["InstanceType"]
         raise Refusal(
@@ -229,10 +222,6 @@ def _zone(cloud: Cloud, call: Call) -> str:
 
 def _subnet(call: Call) -> str:
     return call.parameters.get("SubnetId") or call.parameters.get("NetworkInterface.1.SubnetId", "")
-
-
-def _vcpus(flavor: str) -> int:
-    return int(INSTANCE_TYPES.get(flavor, {}).get("VCpuInfo", {}).get("DefaultVCpus", 1))
 
 
 def describe_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
@@ -323,15 +312,15 @@ def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 
 def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
-    """StartInstances: validates IDs, takes time and needs capacity for every instance (API Reference)."""
+    """StartInstances: validates IDs, takes time and needs quota and capacity for all (API Reference)."""
     present = cloud.instances(call.region)
+    stopped = [
+        item for item in present if item.id in call.listed("InstanceId") and item.state_code == STOPPED
+    ]
+    quotas.count_free_vcpus(cloud, call, sum(quotas.count_vcpus(item.instance_type) for item in stopped))
     for zone, most in cloud.settings.capacity.items():
         there = [instance for instance in present if instance.availability_zone == zone]
-        wanted = [
-            instance
-            for instance in there
-            if instance.id in call.listed("InstanceId") and instance.state_code == STOPPED
-        ]
+        wanted = [instance for instance in there if instance in stopped]
         if (
             wanted
             and len(wanted) + sum(instance.state_code in {PENDING, RUNNING} for instance in there) > most
@@ -519,6 +508,7 @@ RULES: Mapping[str, Rule] = {
     "RunInstances": run_instances,
     "DescribeInstances": describe_instances,
     "DescribeCapacityReservations": capacity.describe_reservations,
+    "GetServiceQuota": quotas.get_service_quota,
     "AddRoleToInstanceProfile": add_role_to_profile,
     "AssociateIamInstanceProfile": associate_profile,
     "ReplaceIamInstanceProfileAssociation": associate_profile,

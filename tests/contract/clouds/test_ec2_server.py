@@ -98,6 +98,15 @@ def test_launch_is_capped_at_the_vcpu_limit_and_the_next_launch_is_rejected(ec2,
     assert "your current vCPU limit of 8 allows" in message
 
 
+def test_stopped_instance_needs_vcpu_quota_only_to_start_again(ec2, client):
+    ec2.set(vcpu_limit=2)
+    launch(client)
+    ids = [instance["InstanceId"] for instance in listed(client)]
+    client.stop_instances(InstanceIds=ids)
+    launch(client)
+    assert refusal(lambda: client.start_instances(InstanceIds=ids))[0] == "VcpuLimitExceeded"
+
+
 def test_capacity_limit_applies_per_zone(ec2, client):
     ec2.set(capacity={"us-east-1a": 2})
     assert len(launch(client, MaxCount=3)) == 2

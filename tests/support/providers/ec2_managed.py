@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+import shlex
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Self
@@ -17,6 +19,8 @@ from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.model import ComponentRef, ElasticKind, InstanceRequest, ManagedAutoscaler, NodeRecord
 from elasticluster.providers.ec2_boto.policy import VERSION, build_trust_policy
 from elasticluster.providers.registry import make_cloud_provider
+
+MANUAL = Path(__file__).parents[3] / "docs/ec2.md"
 
 
 class CloudTime(FakeClock):
@@ -169,6 +173,23 @@ class Managed:
 
     def _update(self, **changes: Any) -> None:
         self.record = replace(self.record, autoscaler=replace(self.record.autoscaler, **changes))
+
+
+def read_documented_policy(*, without: str = "") -> dict[str, Any]:
+    """Return the user's policy from the manual, except for the statement with the ID `without`."""
+    policy = json.loads(re.findall(r"```json\n(.*?)```", MANUAL.read_text(encoding="utf-8"), re.DOTALL)[0])
+    return {**policy, "Statement": [item for item in policy["Statement"] if item["Sid"] != without]}
+
+
+def follow_hint(server: Ec2Server, hint: str) -> str:
+    """Run the hint's ``aws iam`` commands, and return the `autoscaler_identity` that it suggests."""
+    iam = server.client("iam")
+    for _, _, command, *words in (
+        shlex.split(line) for line in hint.splitlines() if line.startswith("  aws")
+    ):
+        names = (flag.title().replace("-", "") for flag in words[::2])
+        getattr(iam, command.replace("-", "_"))(**dict(zip(names, words[1::2], strict=True)))
+    return re.search(r"`autoscaler_identity=(.+?)`", hint)[1]
 
 
 def create_profile(server: Ec2Server, name: str, action: str = "s3:GetObject") -> None:

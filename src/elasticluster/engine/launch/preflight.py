@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import contextlib
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from elasticluster.engine.events import Event, Listener, Warned
@@ -14,6 +15,7 @@ from elasticluster.engine.images.selection import (
     check_memory,
 )
 from elasticluster.engine.launch.create import add_boot_commands, build_requests
+from elasticluster.engine.launch.quotas import QuotaProvider, describe_quota_limits
 from elasticluster.engine.limits.enforce import check_limits
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
@@ -23,7 +25,7 @@ from elasticluster.engine.removal.losses import describe_data, find_data
 from elasticluster.engine.scaling.kinds import list_free_names
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.engine.volumes.attach import check_volumes
-from elasticluster.exceptions import CapacityError, ClusterError, QuotaError
+from elasticluster.exceptions import CapacityError, CloudProviderError, ClusterError, QuotaError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair
 
 
@@ -60,7 +62,9 @@ def run_preflight(
         check_memory(requests, context)
         check_storage(cluster, context.provider)
     if operation.starting:
-        _check_empty_elastic_kinds(context, limited, key, tell)
+        _check_elastic_kinds(
+            context, limited, key, tell, _list_quota_limits(context, limited, plan, requests)
+        )
         check_frontend(limited, context)
     hosts = inspect_hosts(cluster, requests, context)
     return replace(plan, hosts=hosts), add_host_flavors(requests, hosts)
@@ -77,13 +81,26 @@ def build_trial_requests(
     return [add_boot_commands(request, cluster, context.wall_time()) for request in requests]
 
 
-def _check_empty_elastic_kinds(
-    context: Context, cluster: ClusterRecord, key: KeyPair, tell: Listener
+def _list_quota_limits(
+    context: Context, cluster: ClusterRecord, plan: StartPlan, requests: Sequence[InstanceRequest]
+) -> list[str]:
+    """Return nothing if the plan resumes or destroys instances, whose share of the quotas is unknown."""
+    is_known = not (plan.resume or plan.discard or plan.leaving)
+    if cluster.elastic and is_known and isinstance(context.provider, QuotaProvider):
+        with contextlib.suppress(CloudProviderError):  # the other checks report what prevents a start
+            return [*describe_quota_limits(cluster, requests, context.provider)]
+    return []
+
+
+def _check_elastic_kinds(
+    context: Context, cluster: ClusterRecord, key: KeyPair, tell: Listener, quota_limits: Sequence[str]
 ) -> None:
-    """Run the preflight checks for elastic kinds that have no nodes yet.
+    """Report the quota limits, and run the preflight checks for elastic kinds that have no nodes yet.
 
     Otherwise, an invalid image or flavor would go unnoticed until a job needed one of these nodes.
     """
+    for text in quota_limits:
+        tell(Warned(text))
     kinds = [kind for kind in cluster.elastic if not cluster.of_kind(kind)]
     if not kinds:
         return
@@ -92,7 +109,8 @@ def _check_empty_elastic_kinds(
     try:
         context.provider.preflight(cluster, requests, tell)
     except (CapacityError, QuotaError) as error:  # there may be room when a job needs it
-        tell(Warned(f"The autoscaler may be unable to add workers. {error.message}"))
+        if not (quota_limits and isinstance(error, QuotaError)):
+            tell(Warned(f"The autoscaler may be unable to add workers. {error.message}"))
     check_memory(requests, context)
     check_images(requests, context)
 

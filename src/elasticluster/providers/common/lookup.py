@@ -10,6 +10,7 @@ from itertools import pairwise
 from typing import Any, Protocol, TypeVar
 
 from elasticluster._util.spelling import closest_match
+from elasticluster.engine.launch.quotas import Quota
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 
@@ -99,6 +100,11 @@ def check_quota(
             f"Insufficient {whose} quota for {name}: {wanted} needed, {used} of {limit} in use.",
             hint=hint,
         )
+
+
+def check_quotas(needed: Mapping[Quota, int]) -> None:
+    for quota, wanted in needed.items():
+        check_quota(quota.name, wanted, quota.used, quota.limit, quota.hint, whose=quota.whose)
 
 
 def check_user_data(spec: NodeSpec, limit: int) -> None:

@@ -17,10 +17,11 @@ from elasticluster.providers.ec2_boto.client import Cloud
 
 AVAILABLE = "available"
 
+DEBIAN = "136693071363"
 PUBLISHERS = (
     "self",
     "amazon",
-    "136693071363",  # Debian
+    DEBIAN,
     "099720109477",  # Canonical: Ubuntu
     "513442679011",  # Canonical, GovCloud
     "837727238323",  # Canonical, China

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping, Sequence
 from typing import ClassVar
 
 from elasticluster._settings.environment import read_fallbacks
+from elasticluster._util.parsing import parse_bool
 from elasticluster.exceptions import CredentialsError, VpcError
 from elasticluster.model import NodeSpec
 from elasticluster.providers.common.discovery import Discovery
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.common.keys import drop_empty, parse_string_list
 from elasticluster.providers.common.lookup import get_label
+from elasticluster.providers.ec2_boto import efa
 from elasticluster.providers.ec2_boto.catalog import Catalog, can_boot
 from elasticluster.providers.ec2_boto.client import Cloud
 from elasticluster.providers.ec2_boto.errors import LOGIN_HINT
 from elasticluster.providers.ec2_boto.keys import CLOUD_KEYS
 
-_IMAGES = ("debian-13-{}-*", "debian-12-{}-*", "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-{}-server-*")
+_IMAGES = ("debian-13-{}-*", "debian-12-{}-*", efa.IMAGE)
 _USERS = {"debian": "admin", **dict.fromkeys(("almalinux", "centos", "rhel"), "ec2-user")}
 
 
@@ -66,7 +69,11 @@ class Ec2Discovery(Discovery):
         return (*free_plan, "t3.medium", "t3.large", "m6i.large", "t4g.small", "t4g.medium")
 
     def list_images(self) -> Sequence[str]:
-        return [pattern.format(architecture) for pattern in _IMAGES for architecture in ("amd64", "arm64")]
+        patterns: Sequence[str] = _IMAGES
+        with contextlib.suppress(ValueError):  # reported when the template is checked
+            if parse_bool(self.settings.get("fast_network", "no")):
+                patterns = [efa.IMAGE]
+        return [pattern.format(architecture) for pattern in patterns for architecture in ("amd64", "arm64")]
 
     def can_boot(self, spec: NodeSpec) -> bool:
         flavors = self._catalog.flavors(parse_string_list(spec.flavor)).values()

@@ -3,17 +3,33 @@
 from __future__ import annotations
 
 import contextlib
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from elasticluster.exceptions import SecurityGroupError
+from elasticluster.exceptions import ImageError, SecurityGroupError
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import ExistsError
 from elasticluster.providers.ec2_boto import errors
-from elasticluster.providers.ec2_boto.catalog import Network
+from elasticluster.providers.ec2_boto.catalog import DEBIAN, Image, Network
 from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, Cloud
 from elasticluster.providers.ec2_boto.instances import declines_public_ip
+
+IMAGE = "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-{}-server-*"
+"""An image whose kernel is built for AWS, with ``{}`` for the architecture."""
+
+
+def check_driver(image: Image, spec: NodeSpec) -> None:
+    """Reject Debian's own images, whose kernels are built without ``CONFIG_INFINIBAND_EFA``."""
+    if DEBIAN in image.owners and re.match(r"debian-1[23]-(amd|arm)64-", image.name):
+        other = IMAGE.format("arm64" if image.architecture == "arm64" else "amd64")
+        raise ImageError(
+            f"`fast_network` of '{spec.kind}' nodes needs the efa driver, which image "
+            f"'{spec.image_id}' lacks.",
+            hint=f"Set `image_id={other}` and `image_user=ubuntu` for all nodes, or use your own image with "
+            "the driver.",
+        )
 
 
 def count_adapters(flavor: Mapping[str, Any]) -> int:

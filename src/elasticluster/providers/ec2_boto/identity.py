@@ -22,7 +22,7 @@ from elasticluster.providers.ec2_boto import errors, instances
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, get_image_key, is_image_id
 from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, Cloud
 from elasticluster.providers.ec2_boto.policy import Grant, build_trust_policy
-from elasticluster.providers.ec2_boto.roles import Roles, get_role_name, is_denied
+from elasticluster.providers.ec2_boto.roles import Roles, explain_denial, get_role_name, is_denied
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -286,8 +286,9 @@ class Identities:
         except CloudProviderError as error:
             if not is_denied(error):
                 raise
+            hint = f"{explain_denial(error)}\n{self._advise(cluster)}".strip()
             raise CredentialsError(
-                f"You may not create the autoscaler's IAM role. {error.message}", hint=self._advise(cluster)
+                f"You may not create the autoscaler's IAM role. {error.message}", hint=hint
             ) from error
 
     def _advise(self, cluster: ClusterRecord, replaced: str = "") -> str:

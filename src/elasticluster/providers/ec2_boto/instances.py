@@ -69,7 +69,7 @@ class Launch:
         assigns_addresses: whether the cloud can assign public IP addresses at launch.
         metadata: the metadata service's options; empty for the cloud's defaults.
         interfaces: the network interfaces by flavor, if they are not the default one.
-        in_block: whether the nodes' reservation is a Capacity Block.
+        reservation_market: the market type that the nodes' reservation requires, if any.
         deadline: when to stop retrying throttled calls, according to ``cloud.clock``.
         calls: number of calls so far, excluding retries.
     """
@@ -84,7 +84,7 @@ class Launch:
     base: str = ""
     metadata: Mapping[str, Any] = field(default_factory=dict)
     interfaces: Mapping[str, Sequence[dict[str, Any]]] = field(default_factory=dict)
-    in_block: bool = False
+    reservation_market: str = ""
     deadline: float = 0
     calls: int = 0
 
@@ -150,7 +150,7 @@ class Launch:
 
     def _build_market_options(self, market: str) -> dict[str, Any]:
         if market != SPOT:
-            return {"MarketType": "capacity-block"} if self.in_block else {}
+            return drop_empty({"MarketType": self.reservation_market})
         price = float(self.keys.get("price") or 0)
         spot = {
             "SpotInstanceType": "one-time",

@@ -31,6 +31,7 @@ _LOOKUPS = (
 )
 _KMS_ACTIONS = ("CreateGrant", "Decrypt", "DescribeKey", "GenerateDataKeyWithoutPlaintext", "ReEncrypt*")
 _LAUNCH = ["ec2:RunInstances"]
+_ATTACHED = ("volume/*", "network-interface/*", "spot-instances-request/*")  # created with an instance
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,7 +83,7 @@ class Grant:
             _allow(
                 "CreateTheirDisksAndInterfaces",
                 _LAUNCH,
-                self._arns("volume/*", "network-interface/*", "spot-instances-request/*"),
+                self._arns(*_ATTACHED),
                 _match_tags("Request", self.scope),
             ),
             _allow(
@@ -93,7 +94,10 @@ class Grant:
             ),
             _allow("UseConfiguredResources", _LAUNCH, self._arns(*self.resources)),
             _allow(
-                "TagAtLaunch", ["ec2:CreateTags"], self._arns("*/*"), {"ec2:CreateAction": "RunInstances"}
+                "TagAtLaunch",
+                ["ec2:CreateTags"],
+                self._arns("instance/*", *_ATTACHED),
+                {"ec2:CreateAction": "RunInstances"},
             ),
             _allow(
                 "DeleteAndInspectWorkers",

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -10,6 +9,7 @@ from typing import Any
 
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.launch.create import build_cluster_tags
+from elasticluster.engine.launch.quotas import sum_demand
 from elasticluster.exceptions import (
     CloudProviderError,
     FlavorError,
@@ -19,40 +19,28 @@ from elasticluster.exceptions import (
 )
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
-from elasticluster.providers.common.lookup import check_boot_disk, check_quota, check_user_data, suggest_names
-from elasticluster.providers.common.markets import RESERVED, warn_about_spot_frontend
+from elasticluster.providers.common.lookup import (
+    check_boot_disk,
+    check_quota,
+    check_quotas,
+    check_user_data,
+    suggest_names,
+)
+from elasticluster.providers.common.markets import warn_about_spot_frontend
 from elasticluster.providers.common.shared import SharedResources
 from elasticluster.providers.ec2_boto import efa
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, Network, can_boot, get_architectures
 from elasticluster.providers.ec2_boto.client import Cloud
 from elasticluster.providers.ec2_boto.instances import (
     declines_public_ip,
-    describe_instances,
     get_markets,
-    is_spot,
     resolve_placement_group,
 )
+from elasticluster.providers.ec2_boto.quotas import measure_vcpus
 from elasticluster.providers.ec2_boto.reservations import find_reservation, format_time
 
 USER_DATA_BYTES = 16 * 1024
 """Maximum user data size before Base64 encoding (EC2 user guide, "Run commands at launch")."""
-
-QUOTAS = (
-    (r"(?:[acdhimrtz]|im|is)\d", "L-1216C47A", "L-34B43A08"),  # A, C, D, H, I, M, R, T, Z
-    (r"(?:gr?|vt)\d", "L-DB2E81BA", "L-3819A6DF"),
-    (r"p\d", "L-417A185B", "L-7212CCBC"),
-    (r"inf\d", "L-1945791B", "L-B5D1601B"),
-    (r"trn\d", "L-2C3B7624", ""),
-    (r"f\d", "L-74FC7D96", "L-88CF9481"),
-    (r"x\d", "L-7295265B", "L-E3A00192"),
-    (r"dl\d", "L-6E869C2A", "L-85EED4F7"),
-    (r"hpc\d", "L-F7808C92", ""),
-    (r"u[\d-]", "L-43DA4232", ""),
-)
-"""On-Demand and Spot vCPU quota codes by instance family.
-
-All but the first default to 0 (EC2 user guide, "On-Demand Instance quotas" and "Spot Instance quotas").
-"""
 
 SPREAD_LIMIT = 7
 """Maximum instances per zone in a spread placement group (EC2 user guide, "Placement groups")."""
@@ -122,6 +110,7 @@ class Preflight:
         self._check_placement_groups(kinds, cluster_group)
         for kind in (kind for kind in kinds if kind.keys.get("fast_network")):
             self._check_adapters(kind)
+            efa.check_driver(self.catalog.image(kind.spec), kind.spec)
             self._check_fabric(kind, vpc)
         for profile in sorted({str(kind.keys.get("instance_profile") or "") for kind in kinds} - {""}):
             self._check_profile(profile)
@@ -307,6 +296,13 @@ class Preflight:
         for name, count in needed.items():
             reservation = find_reservation(self.cloud, name)
             reservation.check_room(count)
+            if count and reservation.is_interruptible:
+                self.tell(
+                    Warned(
+                        f"Reservation '{name}' is interruptible: if its owner reclaims the capacity, AWS "
+                        "terminates its instances, with their jobs and disks."
+                    )
+                )
             if count and reservation.end:
                 effect = (
                     "AWS terminates its instances, with their jobs and disks, from 30 minutes earlier"
@@ -334,52 +330,6 @@ class Preflight:
             )
 
     def _check_quotas(self, kinds: Sequence[Kind]) -> None:
-        """Check the vCPU quotas, skipping any that cannot be read.
-
-        Reservations already count toward them, and with two markets either quota may be enough.
-        """
-        needed: Counter[str] = Counter()
-        for kind in kinds:
-            markets = get_markets(kind.keys)
-            if kind.flavor and kind.count and len(markets) == 1 and RESERVED not in markets:
-                code = get_quota_code(kind.spec.flavor, spot=is_spot(kind.keys))
-                needed[code] += kind.count * kind.flavor["VCpuInfo"]["DefaultVCpus"]
-        needed.pop("", None)
-        limits = {code: self._get_quota(code) for code in needed}
-        used = self._count_used_vcpus() if any(limit is not None for limit in limits.values()) else Counter()
-        for code, limit in limits.items():
-            market = "spot" if any(code == spot for *_, spot in QUOTAS) else "on-demand"
-            name = f"vCPUs ({market})"
-            check_quota(
-                f"{name} in region '{self.cloud.region}'",
-                needed[code],
-                used[code],
-                limit,
-                f"Request an increase in the AWS Service Quotas console (EC2, {code}), or use fewer or "
-                "smaller instances.",
-                whose="account",
-            )
-
-    def _get_quota(self, code: str) -> int | None:
-        response = self.cloud.query_service(
-            "service-quotas", lambda quotas: quotas.get_service_quota(ServiceCode="ec2", QuotaCode=code)
-        )
-        value = response["Quota"].get("Value") if response else None
-        return None if value is None else int(value)
-
-    def _count_used_vcpus(self) -> Counter[str]:
-        """Count the account's vCPUs in use, by quota code."""
-        used: Counter[str] = Counter()
-        for instance in describe_instances(self.cloud, {"instance-state-name": ["pending", "running"]}):
-            options = instance.get("CpuOptions", {})
-            cpus = int(options.get("CoreCount", 1)) * int(options.get("ThreadsPerCore", 1))
-            used[
-                get_quota_code(instance["InstanceType"], spot=instance.get("InstanceLifecycle") == "spot")
-            ] += cpus
-        return used
-
-
-def get_quota_code(flavor: str, *, spot: bool) -> str:
-    """Return a flavor's vCPU quota code, or an empty string if it is unknown."""
-    found = (codes for family, *codes in QUOTAS if re.match(family, flavor))
-    return next(found, ["", ""])[spot]
+        launched = [kind for kind in kinds if kind.count]
+        demands = measure_vcpus(self.cloud, [(kind.flavor, kind.keys) for kind in launched])
+        check_quotas(sum_demand(demands, (kind.count for kind in launched)))

@@ -10,6 +10,7 @@ from typing import Any
 
 from elasticluster.engine.events import Listener
 from elasticluster.engine.launch.create import build_cluster_tags
+from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.engine.storage.ports import IdentityKey, LocalDisks
@@ -53,6 +54,7 @@ from elasticluster.providers.ec2_boto.errors import ID_RE, extract_instance_ids
 from elasticluster.providers.ec2_boto.identity import Identities
 from elasticluster.providers.ec2_boto.placement import Placement
 from elasticluster.providers.ec2_boto.preflight import Preflight
+from elasticluster.providers.ec2_boto.quotas import measure_vcpus
 from elasticluster.providers.ec2_boto.roles import Roles
 from elasticluster.providers.ec2_boto.shared import Ec2Shared, ElasticIps
 from elasticluster.providers.ec2_boto.volumes import Ec2Volumes
@@ -190,6 +192,14 @@ class BotoCloudProvider(BatchCloudProvider):
             pinned = self._resolve_requests(requests, self._catalog.image)
             resolved = [replace(request, spec=self._placement.apply(request.spec)) for request in pinned]
             Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, resolved)
+
+    def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
+        names = ["".join(parse_string_list(spec.flavor)[:1]) for spec in specs]
+        flavors = self._catalog.flavors([*filter(None, names)])
+        settings = (merge_settings(spec, self.config) for spec in specs)
+        return measure_vcpus(
+            self._cloud, zip((flavors.get(name, {}) for name in names), settings, strict=True)
+        )
 
     def plan_identity(self, cluster: ClusterRecord, frontend: NodeRecord) -> Identity:
         return self._identities.plan(cluster, frontend)
@@ -346,7 +356,7 @@ class BotoCloudProvider(BatchCloudProvider):
             if request.identity
             else instances.build_metadata_options(keys, self._cloud),
             interfaces={name: efa.plan_interfaces(flavor, private=private) for name, flavor in fast.items()},
-            in_block=bool(reservation and reservation.is_block),
+            reservation_market=reservation.market_type if reservation else "",
             deadline=self._cloud.clock.now() + timeout,
         )
         # An adapter needs an explicit subnet, and the autoscaler's policy allows only the ones that it names.

@@ -23,6 +23,7 @@ class Reservation:
 
     Attributes:
         is_block: whether it is a Capacity Block, whose instances are terminated when it ends.
+        is_interruptible: whether its owner can reclaim it, which terminates its instances.
         free: how many more instances it can hold.
         placement_group: the name of the placement group that its instances must be in, if any.
     """
@@ -32,12 +33,20 @@ class Reservation:
     zone: str
     state: str
     is_block: bool
+    is_interruptible: bool
     tenancy: str
     free: int
     total: int
     placement_group: str
     start: datetime | None
     end: datetime | None
+
+    @property
+    def market_type(self) -> str:
+        """The market type that a launch must specify, if any."""
+        if self.is_interruptible:
+            return "interruptible-capacity-reservation"
+        return "capacity-block" if self.is_block else ""
 
     def check_spec(self, spec: NodeSpec) -> None:
         """Reject a node that could never use this reservation. The caller checks the zone."""
@@ -104,6 +113,7 @@ def _to_reservation(found: Mapping[str, Any]) -> Reservation:
         zone=found["AvailabilityZone"],
         state=found["State"],
         is_block=found.get("ReservationType") == "capacity-block",
+        is_interruptible=bool(found.get("Interruptible")),
         tenancy=found.get("Tenancy", "default"),
         free=found.get("AvailableInstanceCount", 0),
         total=found.get("TotalInstanceCount", 0),

@@ -24,6 +24,12 @@ ROLE = "IAM role"
 _POLICY, _PENDING_POLICY = "autoscaler", "autoscaler-pending"
 _NOT_IN_TAGS_RE = re.compile(r"[^\w .:/=+@-]")  # IAM accepts fewer characters than EC2
 _ATTACHED = ("associating", "associated")
+_NO_MFA = "InvalidClientTokenId"  # only from IAM; EC2, which is called first, rejects invalid keys
+_DENIALS = ("AccessDenied", "UnauthorizedOperation", _NO_MFA)
+_MFA_HINT = (
+    "IAM rejects session credentials that were issued without MFA, as by `aws sts get-session-token` or "
+    "aws-vault. Log in with MFA, a role or long-term keys."
+)
 
 
 def get_role_name(cluster: str) -> str:
@@ -191,10 +197,20 @@ class Roles:
             self._cloud.retry(lambda: self._call(action, name, work), errors.is_missing, self._cloud.patience)
 
     def _call(self, action: str, name: str, work: Callable[[Any], Any]) -> Any:
-        return self._cloud.call(Action.on(action, name), lambda _: work(self._cloud.get_client("iam")))
+        try:
+            return self._cloud.call(Action.on(action, name), lambda _: work(self._cloud.get_client("iam")))
+        except CredentialsError as error:
+            if errors.get_error_code(error) == _NO_MFA:
+                error.hint = _MFA_HINT
+            raise
 
 
 def is_denied(error: CloudProviderError) -> bool:
     """Return whether valid credentials lack a permission."""
     code = errors.get_error_code(error)
-    return isinstance(error, CredentialsError) and code.startswith(("AccessDenied", "UnauthorizedOperation"))
+    return isinstance(error, CredentialsError) and code.startswith(_DENIALS)
+
+
+def explain_denial(error: CloudProviderError) -> str:
+    """Return the hint of a denial that no policy can lift, or an empty string."""
+    return error.hint if errors.get_error_code(error) == _NO_MFA else ""

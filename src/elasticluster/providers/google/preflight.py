@@ -2,27 +2,25 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from elasticluster.engine.events import Listener, Warned
+from elasticluster.engine.launch.quotas import sum_demand
 from elasticluster.engine.limits.userdata import needs_cloud_init
 from elasticluster.exceptions import FlavorError, ImageError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
-from elasticluster.providers.common.lookup import QUOTA_HINT, check_boot_disk, check_quota, check_user_data
-from elasticluster.providers.common.markets import RESERVED, SPOT, warn_about_spot_frontend
+from elasticluster.providers.common.lookup import check_boot_disk, check_quotas, check_user_data
+from elasticluster.providers.common.markets import warn_about_spot_frontend
 from elasticluster.providers.google.capacity import Capacity, list_markets
 from elasticluster.providers.google.catalog import Catalog, can_boot
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
-from elasticluster.providers.google.disk_types import DISK_QUOTAS, choose_boot_type
-from elasticluster.providers.google.instances import USER_DATA_BYTES, is_public
+from elasticluster.providers.google.instances import USER_DATA_BYTES
+from elasticluster.providers.google.quotas import measure_nodes
 
 _MAX_NODE_NAME = 50  # characters; the node name is part of the instance name
 _NO_CLOUD_INIT = ("centos-cloud", "debian-cloud", "rhel-cloud", "rocky-linux-cloud")  # image projects
-_SSD_HINT = " Disks with `boot_disk_type=pd-standard` are slower but have a separate quota."
-_SHARED_FAMILIES = ("e2", "f1", "g1", "n1")  # these count against the generic CPUS quota
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +36,6 @@ class Preflight:
         region = self.catalog.region()
         existing = [node.spec for node in cluster.nodes if node.instance_id and node.spec.flavor]
         self.catalog.network([*existing, *(request.spec for request in requests)])
-        needed: Counter[str] = Counter()
         for request in requests:
             spec, count = request.spec, len(request.names)
             keys, image = merge_settings(spec, self.config), self.catalog.image(spec)
@@ -52,16 +49,8 @@ class Preflight:
                 _check_gvnic(spec, image, flavors)
             Capacity(self.cloud, self.catalog, spec, keys).check(count)
             warn_about_spot_frontend(request, list_markets(keys), self.tell)
-            needed[_get_cpu_quota_name(flavors[0], region, list_markets(keys))] += (
-                count * flavors[0]["guestCpus"]
-            )
-            needed["IN_USE_ADDRESSES"] += count * is_public(keys)
-            disk_type = keys.get("boot_disk_type") or choose_boot_type(flavors[0]["name"])
-            needed[DISK_QUOTAS.get(disk_type, "")] += count * int(keys.get("boot_disk_size") or image_size)
-        for quota in region.get("quotas", ()):
-            name, used, limit = quota["metric"], int(quota["usage"]), int(quota["limit"])
-            hint = QUOTA_HINT + (_SSD_HINT if name == "SSD_TOTAL_GB" else "")
-            check_quota(f"{name} in region '{region['name']}'", needed[name], used, limit, hint)
+        demands = measure_nodes(self.catalog, region, self.config, [request.spec for request in requests])
+        check_quotas(sum_demand(demands, (len(request.names) for request in requests)))
 
     def _check_image(self, spec: NodeSpec, image: ApiResource, flavors: Sequence[ApiResource]) -> None:
         for flavor in flavors:
@@ -100,15 +89,3 @@ def _check_gvnic(spec: NodeSpec, image: ApiResource, flavors: Sequence[ApiResour
             f"`fast_network` of '{spec.kind}' nodes needs gVNIC, which image '{spec.image_id}' lacks.",
             hint="Choose a current public image, or create yours with `--guest-os-features=GVNIC`.",
         )
-
-
-def _get_cpu_quota_name(flavor: ApiResource, region: ApiResource, markets: Sequence[str]) -> str:
-    """Return the quota metric that a flavor's CPUs must fit in, if there is one ("Allocation quotas")."""
-    metrics = {quota["metric"]: quota["limit"] for quota in region.get("quotas", ())}
-    family = str(flavor["name"]).partition("-")[0]
-    if RESERVED in markets:  # the reservation already counts against the quota
-        return ""
-    if SPOT in markets and metrics.get("PREEMPTIBLE_CPUS"):  # until it is granted, the regular one applies
-        return "" if markets[1:] else "PREEMPTIBLE_CPUS"  # with a fallback, either quota will do
-    family_metric = f"{family.upper()}_CPUS"
-    return family_metric if family not in _SHARED_FAMILIES and family_metric in metrics else "CPUS"

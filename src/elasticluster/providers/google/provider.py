@@ -9,6 +9,7 @@ from typing import Any
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener
 from elasticluster.engine.launch.create import build_cluster_tags
+from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.engine.storage.ports import IdentityKey, LocalDisks
@@ -59,6 +60,7 @@ from elasticluster.providers.google.instances import (
 )
 from elasticluster.providers.google.keys import CLOUD_KEYS
 from elasticluster.providers.google.preflight import Preflight
+from elasticluster.providers.google.quotas import measure_nodes
 from elasticluster.providers.google.roles import get_worker_prefix
 from elasticluster.providers.google.shared import GoogleShared
 from elasticluster.providers.google.volumes import GoogleVolumes
@@ -146,6 +148,9 @@ class GoogleCloudProvider(BatchCloudProvider):
         warn_ignored_groups(requests, tell, "on Google Cloud, use `tags` to apply your own firewall rules.")
         if pinned := self._resolve_requests([item for item in requests if item.names], self._catalog.image):
             Preflight(self._cloud, self._catalog, self.config, tell).check(cluster, pinned)
+
+    def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
+        return measure_nodes(self._catalog, self._catalog.region(), self.config, specs)
 
     def adopt(self, cluster: ClusterRecord) -> None:
         super().adopt(cluster)

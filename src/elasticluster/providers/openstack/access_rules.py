@@ -1,11 +1,13 @@
 """The API calls that a managed autoscaler may make (Keystone user guide, "Application Credentials").
 
 A rule matches a service, a method and a path, so it cannot tell one cluster's servers from another's. The
-calls that Nova makes for a server's ports and volumes need no rules, because they carry a service token.
+calls that Nova makes for a server's ports and volumes need no rules if they carry a service token, which
+the operator must enable.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection
 from functools import partial
 from typing import Any
@@ -14,6 +16,7 @@ from elasticluster.exceptions import CredentialsError
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.openstack.client import Cloud
 from elasticluster.providers.openstack.errors import UNAUTHORIZED, get_http_status
+from elasticluster.providers.openstack.keys import ACCESS_RULES
 
 VOLUMES = "block-storage"
 
@@ -29,6 +32,18 @@ _PROBES = {
     "image": "/images?limit=1",
     VOLUMES: "/types",
 }
+_FAULT_RE = re.compile(r"Failed to allocate the network|authenticat|Unauthorized|HTTP 401", re.IGNORECASE)
+
+
+def explain_fault(fault: str) -> str:
+    """Add the remedy to a server's fault if access rules can cause it."""
+    if not _FAULT_RE.search(fault):
+        return fault
+    return (
+        f"{fault.rstrip('.')}. If your own servers start, ask the cloud operator to set "
+        f"`send_service_user_token` in Nova, or set `{ACCESS_RULES.name}=no` in the cloud section and "
+        "run `setup`"
+    )
 
 
 def list_services(*, volumes: bool) -> list[str]:

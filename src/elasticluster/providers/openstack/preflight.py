@@ -11,28 +11,14 @@ from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import FlavorError, SecurityGroupError, SubnetError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest
 from elasticluster.providers.common.connection import Action
-from elasticluster.providers.common.lookup import check_quota, check_user_data
+from elasticluster.providers.common.lookup import check_quota, check_quotas, check_user_data
 from elasticluster.providers.openstack.catalog import Catalog
 from elasticluster.providers.openstack.client import VOLUME_TYPE, Cloud
 from elasticluster.providers.openstack.instances import USER_DATA_BYTES, get_boot_volume_size
+from elasticluster.providers.openstack.quotas import count_resources, read_limits, read_quotas, select_quotas
 from elasticluster.providers.openstack.shared import OpenStackShared, get_floating_ip, is_address
 from elasticluster.providers.openstack.volumes import check_new_volumes
 
-_GET_LIMITS = Action("ask for project's limits", "get the project's limits")
-
-_SERVER_LIMITS = {
-    "instances": ("instances", "instances_used", "instances"),
-    "cores": ("total_cores", "total_cores_used", "vCPUs"),
-    "ram": ("total_ram", "total_ram_used", "MB of memory"),
-}
-"""For each Nova quota: openstacksdk's limit attribute, its usage attribute, and a label for messages."""
-
-_NETWORK_LIMITS = {
-    "port": "ports",
-    "floatingip": "floating IP addresses",
-    "security_group": "security groups",
-    "security_group_rule": "security group rules",
-}
 _MIN_RULES = 6  # in the security group created for a cluster
 
 
@@ -87,36 +73,15 @@ class Preflight:
             size = {"cores": int(flavor.get("vcpus") or 0), "ram": int(flavor.get("ram") or 0)}
             needed.subtract({"instances": 1, "port": 1, **size})
         for request in self.requests:
-            count, spec = len(request.names), request.spec
-            flavor, external = self.catalog.flavors(spec)[0], self.catalog.external_network(spec)
-            needed.update(
-                instances=count,
-                cores=count * int(flavor.vcpus),
-                ram=count * int(flavor.ram),
-                port=count * len(self.catalog.networks(spec)),
-                floatingip=0 if is_address(external) or not external else count,
-            )
-        absolute = self.cloud.call(_GET_LIMITS, lambda api: api.compute.get_limits().absolute)
-        path = f"/quotas/{self.cloud.project_id()}/details.json"
-        response = self.cloud.call(
-            Action("ask for project's quotas", "get the project's quotas"), lambda api: api.network.get(path)
-        )
-        details = response.json().get("quota", {}) if response.ok else {}  # an optional Neutron extension
-        for name, (limit, used, label) in _SERVER_LIMITS.items():
-            # With unified limits, 0 may mean that no limit is registered.
-            check_quota(label, needed[name], getattr(absolute, used) or 0, getattr(absolute, limit) or None)
-        for name, label in _NETWORK_LIMITS.items():
-            quota = details.get(name) or {}
-            in_use = int(quota.get("used", 0)) + int(quota.get("reserved", 0))
-            check_quota(label, needed[name], in_use, quota.get("limit"))
+            resources = count_resources(self.catalog, request.spec)
+            needed.update({name: amount * len(request.names) for name, amount in resources.items()})
+        check_quotas(select_quotas(needed, read_quotas(self.cloud)))
 
     def check_server_groups(self, cluster: ClusterRecord, kinds: Collection[str]) -> None:
         """Check that each kind's new and existing nodes fit in one server group."""
         members = {(node.kind, node.name): bool(node.instance_id) for node in cluster.nodes}
         members |= {(request.spec.kind, name): False for request in self.requests for name in request.names}
-        limit = self.cloud.call(
-            _GET_LIMITS, lambda api: api.compute.get_limits().absolute.server_group_members
-        )
+        limit = read_limits(self.cloud).server_group_members
         for kind in kinds:
             existing = [exists for (member_kind, _), exists in members.items() if member_kind == kind]
             name = f"server group members (node kind '{kind}')"

@@ -5,11 +5,13 @@ from __future__ import annotations
 import base64
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.launch.create import build_cluster_tags
+from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.engine.storage.ports import LocalDisks
@@ -32,6 +34,7 @@ from elasticluster.providers.common.keys import drop_empty, parse_custom_tags
 from elasticluster.providers.common.provider import CONSOLE_LINES, BatchCloudProvider
 from elasticluster.providers.common.tags import IMAGE, image_tag
 from elasticluster.providers.openstack import baked_images
+from elasticluster.providers.openstack.access_rules import explain_fault
 from elasticluster.providers.openstack.catalog import Catalog, count_gpus, get_os_release
 from elasticluster.providers.openstack.client import SERVER_TAGS, Cloud
 from elasticluster.providers.openstack.credentials import CREDENTIAL_FILES
@@ -45,8 +48,9 @@ from elasticluster.providers.openstack.instances import (
     to_machine,
     uuid_tag,
 )
-from elasticluster.providers.openstack.keys import CLOUD_KEYS
+from elasticluster.providers.openstack.keys import ACCESS_RULES, CLOUD_KEYS
 from elasticluster.providers.openstack.preflight import Preflight, check_open_ports
+from elasticluster.providers.openstack.quotas import measure_nodes
 from elasticluster.providers.openstack.servers import (
     ServerBatch,
     delete_server,
@@ -176,6 +180,9 @@ class OpenStackCloudProvider(BatchCloudProvider):
         if grouped_kinds:
             checks.check_server_groups(cluster, sorted(grouped_kinds))
 
+    def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
+        return measure_nodes(self._cloud, self._catalog, specs)
+
     def adopt(self, cluster: ClusterRecord) -> None:
         super().adopt(cluster)
         self._identities.adopt(cluster)
@@ -279,10 +286,15 @@ class OpenStackCloudProvider(BatchCloudProvider):
         Nova silently omits servers whose database is down, but returns an error if they are requested by ID.
         """
         if not ids:
-            return [*map(to_machine, list_servers(self._cloud, cluster))]
+            return [*map(self._to_machine, list_servers(self._cloud, cluster))]
         listed = {str(server.id): server for server in list_servers(self._cloud)} if len(ids) > 1 else {}
         found = run_all(lambda id_: listed.get(id_) or get_server(self._cloud, id_), ids, WORKERS)
-        return [to_machine(server) for server in found if server]
+        return [self._to_machine(server) for server in found if server]
+
+    def _to_machine(self, server: Any) -> Machine:
+        machine = to_machine(server)
+        has_rules = self._launch_only and self.config.get(ACCESS_RULES.name) is not False
+        return replace(machine, reason=explain_fault(machine.reason)) if has_rules else machine
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
         """Delete servers and wait up to a few minutes to confirm that they are gone."""

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from elasticluster.exceptions import UnsupportedError
+from elasticluster.engine.launch.quotas import sum_demand
 from elasticluster.model import NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.instances import Machine
 from elasticluster.providers.common.keys import drop_empty
-from elasticluster.providers.common.lookup import check_quota, select_by_id_or_name
+from elasticluster.providers.common.lookup import check_quotas
 from elasticluster.providers.common.volumes import NAME, OWNER, Volumes, build_volume, build_volume_name
 from elasticluster.providers.openstack.client import Cloud
+from elasticluster.providers.openstack.quotas import measure_volumes
 from elasticluster.providers.openstack.servers import get_server
 
 _SERIAL = 20  # length of the volume ID's prefix that an instance sees
@@ -83,26 +83,8 @@ class CinderVolumes(Volumes):
 
 def check_new_volumes(cloud: Cloud, volumes: Sequence[tuple[str, int, int]]) -> None:
     """Check the types and quotas for new volumes, given as (type, size in GB, count)."""
-    known = cloud.call("list volume types", lambda api: [*api.block_storage.types()])
-    path = f"/os-quota-sets/{cloud.project_id()}?usage=True"
-    response = cloud.call(
-        Action("get volume quotas", "get the volume quotas"), lambda api: api.block_storage.get(path)
-    )
-    quotas = response.json().get("quota_set", {}) if response.ok else {}
-    hint = "Request fewer or smaller volumes, or a quota increase."
-    needed: Counter[str] = Counter()
-    for disk_type, size, count in volumes:
-        needed.update(volumes=count, gigabytes=count * size)
-        if disk_type:
-            missing = f"Volume type '{disk_type}' not found."
-            name = select_by_id_or_name(disk_type, known, "volume types", UnsupportedError, missing).name
-            needed.update({f"volumes_{name}": count, f"gigabytes_{name}": count * size})
-        check_quota("GB per volume", size, 0, quotas.get("per_volume_gigabytes", {}).get("limit"), hint)
-    for name, amount in needed.items():
-        quota = quotas.get(name, {})
-        label = name.replace("gigabytes", "GB of volumes").replace("_", " of type ", 1)
-        used = int(quota.get("in_use", 0)) + int(quota.get("reserved", 0))
-        check_quota(label, amount, used, quota.get("limit"), hint)
+    demands = measure_volumes(cloud, [(disk_type, size) for disk_type, size, _ in volumes])
+    check_quotas(sum_demand(demands, (count for *_, count in volumes)))
 
 
 def _list_zones(api: Any) -> set[str]:

@@ -31,7 +31,7 @@ def run(state: Path, service: str, descriptor: int) -> None:
     _name_files(state)
     starters = {"nova": _nova, "cinder": _cinder, "neutron": _neutron}
     application = starters.get(service, _plain)(state, service)
-    _allow_unsetting_service_type()
+    _allow_default_settings()
     _serve(application, socket.socket(fileno=descriptor), THREADS.get(service, 8))
 
 
@@ -43,16 +43,19 @@ def _name_files(state: Path) -> None:
     os.environ["OS_NOVA_CONFIG_FILES"] = f"{settings.paste('nova')};nova.conf"
 
 
-def _allow_unsetting_service_type() -> None:
-    """Let a header select how the token middleware behaves without ``service_type``.
+def _allow_default_settings() -> None:
+    """Let a test select how the token middleware behaves without two optional settings.
 
-    The services are shared, so one test cannot change their configuration.
+    The services are shared, so one test cannot change their configuration. A header unsets ``service_type``.
+    An application credential's name unsets ``send_service_user_token`` for the calls between services.
     """
     from keystonemiddleware.auth_token import BaseAuthProtocol
 
     validate, untyped = BaseAuthProtocol.validate_allowed_request, BaseAuthProtocol(None)
 
     def validate_as_requested(middleware: Any, request: Any, token: Any) -> None:
+        if "no-service-token" in token.get("application_credential", {}).get("name", ""):
+            request.headers.pop("X-Service-Token", None)
         validate(untyped if "X-Test-No-Service-Type" in request.headers else middleware, request, token)
 
     BaseAuthProtocol.validate_allowed_request = validate_as_requested

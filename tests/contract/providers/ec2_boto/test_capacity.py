@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from botocore.validate import ParamValidator
 from tests.clouds.ec2.managed import ManagedEc2
@@ -13,6 +15,7 @@ from elasticluster.exceptions import (
     CapacityError,
     CloudProviderError,
     FlavorError,
+    ImageError,
     SecurityGroupError,
     SubnetError,
     UnsupportedError,
@@ -22,6 +25,7 @@ pytestmark = pytest.mark.integration
 
 
 FLAVOR, ZONE = "c5n.18xlarge", "us-east-1b"
+UBUNTU = "ubuntu/images/*-amd64-server-*"
 RESERVATION = {"instanceType": FLAVOR, "availabilityZone": ZONE}
 BLOCK = {**RESERVATION, "reservationType": "capacity-block", "endDate": "2030-01-02T11:30:00Z"}
 
@@ -33,7 +37,9 @@ def on_aws(ec2, new, monkeypatch):
 
     def make(**settings):
         config = {"ec2_url": "", "ssh_from": ["10.0.0.0/8"]}
-        cluster = new(config=config, clock=FakeClock()).with_spec(**{"flavor": FLAVOR, **settings})
+        cluster = new(config=config, clock=FakeClock()).with_spec(
+            **{"flavor": FLAVOR, "image_id": UBUNTU, **settings}
+        )
         cluster.sent = []
 
         def keep(params, model, **_):
@@ -144,6 +150,28 @@ def test_unusable_reservation_is_rejected_in_preflight(ec2, on_aws, subnets):
         cluster.provider._placement._reservations._cache.clear()
         with pytest.raises(error, match=text):
             cluster.with_spec(**settings).check()
+
+
+def test_interruptible_reservation_is_launched_in_its_market_with_a_warning(ec2, on_aws):
+    ec2.set(reservations={"cr-01": {**RESERVATION, "interruptible": "true"}})
+    cluster = on_aws(reservation="cr-01")
+    warnings = list_warnings(cluster)
+    cluster.ids()
+    assert "'cr-01' is interruptible" in warnings
+    assert list_markets(cluster) == ["reserved"] * 2
+
+
+@pytest.mark.parametrize(("architecture", "flavor"), [("amd64", FLAVOR), ("arm64", "c6gn.16xlarge")])
+def test_fast_network_is_rejected_on_official_debian_images(on_aws, architecture, flavor):
+    cluster = on_aws(
+        fast_network=True, close_together=True, flavor=flavor, image_id=f"debian-13-{architecture}-*"
+    )
+    with pytest.raises(ImageError, match="efa driver") as caught:
+        cluster.check()
+    suggested = re.search("`image_id=(.+?)`", caught.value.hint)[1]
+    assert architecture in suggested
+    if architecture == "amd64":  # the test cloud has no other Ubuntu image
+        cluster.with_spec(image_id=suggested).check()
 
 
 def test_fast_network_setting_attaches_an_efa_and_allows_outbound_traffic_between_nodes(ec2, on_aws, subnets):

@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import json
-import re
-import shlex
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from botocore.exceptions import ClientError
@@ -14,7 +11,13 @@ from tests.clouds.ec2.listing import everything, list_identities
 from tests.clouds.ec2.managed import ManagedEc2
 from tests.support.e2e.managed import NAME, ManagedCluster
 from tests.support.providers.ec2_clusters import public_key
-from tests.support.providers.ec2_managed import CloudTime, Managed, create_profile
+from tests.support.providers.ec2_managed import (
+    CloudTime,
+    Managed,
+    create_profile,
+    follow_hint,
+    read_documented_policy,
+)
 
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.exceptions import CloudProviderError, CredentialsError, UnsupportedError
@@ -23,7 +26,7 @@ from elasticluster.model import Bucket, BucketKey, ImageRequest, NodeStorage, Re
 pytestmark = pytest.mark.integration
 
 
-MANUAL = Path(__file__).parents[4] / "docs/ec2.md"
+FAST = {"flavor": "c5n.18xlarge", "fast_network": True, "image_id": "ubuntu/images/*-amd64-server-*"}
 RESERVATION = {"cr-0123": {"instanceType": "c5n.18xlarge", "availabilityZone": "us-east-1b"}}
 
 
@@ -39,28 +42,9 @@ def managed(ec2, key, monkeypatch):
     return lambda **options: Managed(ec2, key, monkeypatch, **options)
 
 
-def read_documented_policy(*, without: str = "") -> dict:
-    blocks = re.findall(r"```json\n(.*?)```", MANUAL.read_text(encoding="utf-8"), re.DOTALL)
-    statements = json.loads(blocks[0])["Statement"]
-    return {"Statement": [statement for statement in statements if statement["Sid"] != without]}
-
-
-def follow_hint(server, hint: str) -> str:
-    """Run the hint's ``aws iam`` commands, and return the `autoscaler_identity` that it suggests."""
-    iam = server.client("iam")
-    for _, _, command, *words in (
-        shlex.split(line) for line in hint.splitlines() if line.startswith("  aws")
-    ):
-        names = (flag.title().replace("-", "") for flag in words[::2])
-        getattr(iam, command.replace("-", "_"))(**dict(zip(names, words[1::2], strict=True)))
-    return re.search(r"`autoscaler_identity=(.+?)`", hint)[1]
-
-
 def test_documented_iam_policy_is_enough_to_manage_the_autoscaler_role(ec2, managed):
     ec2.set(user_policy=read_documented_policy())
-    cluster = managed(
-        workers={"flavor": "c5n.18xlarge", "fast_network": True, "close_together": True}
-    ).start()
+    cluster = managed(workers={**FAST, "close_together": True}).start()
     name = f"elasticluster-{cluster.record.uuid}"
     assert cluster.describe_frontend() == (name, "required", 1)
     assert cluster.provider.list_identities() == [Resource(type="IAM role", id=name, tags=cluster.tags)]
@@ -69,6 +53,20 @@ def test_documented_iam_policy_is_enough_to_manage_the_autoscaler_role(ec2, mana
     ec2.set(user_policy=None)
     assert everything(ec2) | list_identities(ec2) == {}
     cluster.provider.release_identity(cluster.record.uuid)
+
+
+def test_session_without_mfa_is_explained_and_can_use_an_existing_role(ec2, managed):
+    session = ec2.client("sts").get_session_token()["Credentials"]
+    names = {"ec2_access_key": "AccessKeyId", "ec2_secret_key": "SecretAccessKey"}
+    config = {key: session[name] for key, name in {**names, "ec2_session_token": "SessionToken"}.items()}
+    with pytest.raises(CredentialsError) as caught:
+        managed(config=config).start()
+    assert ("MFA" in caught.value.hint, "clock" in caught.value.hint) == (True, False)
+    cluster = managed(config=config).use_identity(follow_hint(ec2, caught.value.hint)).start()
+    cluster.work()
+    with pytest.raises(CredentialsError) as caught:
+        cluster.provider.release_identity(cluster.record.uuid)
+    assert "MFA" in caught.value.hint
 
 
 def test_autoscaler_never_gets_or_uses_the_users_credentials(ec2, managed, monkeypatch):
@@ -178,7 +176,7 @@ def test_autoscaler_needs_every_statement_in_its_iam_policy(ec2, managed):
     "workers",
     [
         {"spot": "prefer", "flavor": "t3.small, t3.medium", "close_together": False},
-        {"flavor": "c5n.18xlarge", "reservation": "cr-0123", "fast_network": True},
+        {**FAST, "reservation": "cr-0123"},
     ],
 )
 @pytest.mark.full

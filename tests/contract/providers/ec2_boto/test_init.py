@@ -1,5 +1,7 @@
 """`init aws`."""
 
+import re
+
 import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.clouds.ec2.server import DEBIAN
@@ -70,6 +72,33 @@ def test_elastic_template_has_a_minimum_of_zero_workers(init, ec2):
     log_in_to_aws(init.home, ec2)
     settings = init.ok("aws", "--system=elastic")
     assert (settings["compute_nodes"], settings["compute_nodes_max"]) == ("0", "1")
+
+
+@pytest.mark.parametrize(("vcpus", "allowed"), [(5, 1), (3, 0), (41, 19), (42, None)])
+def test_init_and_start_report_how_many_workers_the_quota_allows(init, ec2, capsys, vcpus, allowed):
+    log_in_to_aws(init.home, ec2)
+    ec2.set(vcpu_limit=vcpus)
+    init.ok("aws", "--name=lab", "--max-workers=20")
+    assert main(["start", "--dry-run", "lab"]) == 0
+    for output in (init.notes, capsys.readouterr().err):
+        found = re.findall(
+            r"allows only (\d+) of the 20 'compute' nodes.*L-1216C47A", " ".join(output.split())
+        )
+        assert found == ([] if allowed is None else [str(allowed)])
+
+
+def test_workers_allowed_by_the_quota_include_its_own_and_exclude_other_instances(init, ec2, new):
+    log_in_to_aws(init.home, ec2)
+    ec2.set(vcpu_limit=16)
+    ec2.client().stop_instances(InstanceIds=new(count=3).ids()[:1])
+    init.ok("aws", "--max-workers=20", "--set=compute_nodes=2")
+    assert "allows only 5 of the 20" in init.notes
+
+
+def test_init_chooses_an_image_with_the_driver_for_the_fast_network(init, ec2):
+    log_in_to_aws(init.home, ec2)
+    settings = init.ok("aws", "--flavor=c5n.18xlarge", "--set=fast_network=yes", "--set=close_together=yes")
+    assert (settings["image_id"].partition("/")[0], settings["image_user"]) == ("ubuntu", "ubuntu")
 
 
 def test_status_and_stop_report_expired_credentials(init, ec2, monkeypatch, capsys):

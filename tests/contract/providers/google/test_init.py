@@ -29,6 +29,13 @@ def server(init):
         assert not server.things()
 
 
+@pytest.mark.parametrize(("metric", "limit", "allowed"), [("CPUS", 12, 5), ("IN_USE_ADDRESSES", 4, 3)])
+def test_init_reports_how_many_workers_the_tightest_quota_allows(init, server, metric, limit, allowed):
+    server.quotas[metric] = limit
+    init.ok("google", "--max-workers=20")
+    assert_mentions(init.notes, f"allows only {allowed} of the 20", metric)
+
+
 def test_generated_template_uses_gcloud_defaults(init):
     expected = {
         "gce_project_id": PROJECT,

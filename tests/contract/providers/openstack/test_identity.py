@@ -161,6 +161,22 @@ def test_autoscaler_launches_and_deletes_a_worker_with_its_credential(site: Site
 
 
 @pytest.mark.full
+def test_worker_that_fails_because_nova_sends_no_service_token_gets_a_working_hint(
+    site: Site, install: Install
+) -> None:
+    managed = Managed.of(site)
+    managed.ensure()
+    marked = replace(managed.cluster, name="no-service-token")  # see the test cloud's serve.py
+    provider = install(site.provider().ensure_identity(marked, marked.nodes[0]))
+    provider.prepare(managed.cluster, site.key)
+    assert not provider.create_instances(managed.site.request).failures
+    (worker,) = managed.site.wait(provider, InstanceState.ERROR)
+    assert_mentions(worker.reason, "send_service_user_token", "autoscaler_access_rules=no")
+    assert not provider.stop_instances([worker.id])
+    managed.scale_up_and_down(install(managed.ensure(autoscaler_access_rules=False)))
+
+
+@pytest.mark.full
 def test_autoscaler_credential_is_restricted_and_its_secret_is_not_exposed(isolated_site: Site) -> None:
     site, admin = isolated_site, isolated_site.project.cloud.admin.identity
     admin.assign_project_role_to_user(

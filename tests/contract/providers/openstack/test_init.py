@@ -37,6 +37,16 @@ def test_init_copies_openrc_variables_to_the_template_except_the_password(init, 
     assert not project.things()
 
 
+def test_init_reports_how_many_workers_the_tightest_quota_allows(init, openstack_cloud, monkeypatch):
+    project = openstack_cloud.new_project(instances=15)
+    for name in ("auth_url", "username", "password", "project_name"):
+        monkeypatch.setenv(f"OS_{name.upper()}", project.section[name])
+    init.ok("openstack", "--max-workers=20")
+    assert_mentions(init.notes, "allows only 14 of the 20", "15 instances")
+    init.ok("openstack", "--max-workers=20", "--name=volumes", "--set=boot_disk_size=200")
+    assert_mentions(init.notes, "allows only 4 of the 20", "1000 GB of volumes")
+
+
 def test_max_workers_option_enables_managed_autoscaler_only_with_consent(init, openstack_cloud, monkeypatch):
     project = openstack_cloud.new_project()
     for name in ("auth_url", "username", "password", "project_name"):

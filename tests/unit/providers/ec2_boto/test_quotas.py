@@ -10,9 +10,13 @@ from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import QuotaError
 from elasticluster.model import NodeSpec
-from elasticluster.providers.ec2_boto.preflight import Kind, Preflight, get_quota_code
+from elasticluster.providers.ec2_boto.preflight import Kind, Preflight
+from elasticluster.providers.ec2_boto.quotas import get_quota_code
 
-FLAVORS = {name: {"VCpuInfo": {"DefaultVCpus": 4}} for name in ("m5.xlarge", "p5.xlarge", "g6.xlarge")}
+FLAVORS = {
+    name: {"InstanceType": name, "VCpuInfo": {"DefaultVCpus": 4}}
+    for name in ("m5.xlarge", "p5.xlarge", "g6.xlarge")
+}
 
 
 class Account:

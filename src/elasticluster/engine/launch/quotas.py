@@ -1,0 +1,67 @@
+"""The cloud's quotas, and how far they let elastic kinds grow."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol, runtime_checkable
+
+from elasticluster.model import ClusterRecord, InstanceRequest, NodeSpec
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Quota:
+    """A limit on one type of resource.
+
+    Attributes:
+        name: the resource, as a plural noun.
+        limit: negative if there is none.
+        hint: how to raise the limit.
+        whose: what the limit applies to.
+    """
+
+    name: str
+    used: int
+    limit: int
+    hint: str
+    whose: str = "project"
+
+
+@runtime_checkable
+class QuotaProvider(Protocol):
+    def measure_quotas(self, specs: Sequence[NodeSpec]) -> Sequence[Mapping[Quota, int]]:
+        """Return for each spec how much one new node takes from each quota that can be read."""
+
+
+def sum_demand(demands: Iterable[Mapping[Quota, int]], counts: Iterable[int]) -> Counter[Quota]:
+    """Add up what nodes take from each quota, given each type's demand per node and its node count."""
+    total: Counter[Quota] = Counter()
+    for demand, count in zip(demands, counts, strict=True):
+        total.update({quota: amount * count for quota, amount in demand.items()})
+    return total
+
+
+def describe_quota_limits(
+    cluster: ClusterRecord, requests: Sequence[InstanceRequest], provider: QuotaProvider
+) -> Iterator[str]:
+    """Yield a warning for each elastic kind that cannot reach its maximum once `requests` are launched."""
+    specs = [*(request.spec for request in requests), *(kind.spec for kind in cluster.elastic.values())]
+    demands = provider.measure_quotas(specs)
+    planned = sum_demand(demands[: len(requests)], (len(request.names) for request in requests))
+    for (kind, scaling), demand in zip(cluster.elastic.items(), demands[len(requests) :], strict=True):
+        room = {
+            quota: max(quota.limit - quota.used - planned[quota], 0) // amount
+            for quota, amount in demand.items()
+            if amount and quota.limit >= 0
+        }
+        if not room:
+            continue
+        quota = min(room, key=room.__getitem__)
+        if room[quota] < scaling.maximum - (present := len(cluster.of_kind(kind))):
+            yield (
+                f"The {quota.whose}'s quota allows only {present + room[quota]} of the {scaling.maximum} "
+                f"'{kind}' nodes (`{kind}_nodes_max`), so jobs that need more will wait. Of {quota.limit} "
+                f"{quota.name}, {quota.used + planned[quota]} are in use once the cluster has started, and "
+                f"each further node needs {demand[quota]}. {quota.hint}"
+            )
