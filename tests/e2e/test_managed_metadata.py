@@ -28,10 +28,11 @@ for address in {" ".join(ADDRESSES[1:])}; do ip address add $address dev lo noda
 """
 PROBE = """
 import ctypes, json, os, socket, subprocess, sys
+PORTS = 53, 80, 8080
 def enter(path):
     assert ctypes.CDLL(None).setns(os.open(path, os.O_RDONLY), 0) == 0
 def listen():
-    return [socket.create_server(("", n), family=socket.AF_INET6, dualstack_ipv6=True) for n in (53, 80)]
+    return [socket.create_server(("", n), family=socket.AF_INET6, dualstack_ipv6=True) for n in PORTS]
 def connects(uid, address, port=80):
     os.seteuid(uid)
     try:
@@ -47,6 +48,7 @@ enter("/run/netns/cloud"); servers += listen(); enter(own)
 def probe():
     found = {str(uid): [connects(uid, address) for address in addresses] for uid in uids}
     found["dns"] = connects(uids[-1], addresses[0], 53)
+    found["alts"] = connects(uids[-1], addresses[0], 8080)
     enter("/run/netns/inner"); found["forwarded"] = connects(0, addresses[0]); enter(own)
     return found
 before = probe()
@@ -68,5 +70,7 @@ def test_only_root_and_the_autoscaler_reach_the_metadata_service(engine):
     )
     before, after = json.loads(output)
     reached = [True] * len(ADDRESSES)
-    assert before == {"0": reached, "990": reached, "1000": reached, "dns": True, "forwarded": True}
-    assert after == before | {"1000": [False] * len(ADDRESSES), "forwarded": False}
+    assert before == dict.fromkeys(["0", "990", "1000"], reached) | dict.fromkeys(
+        ["dns", "alts", "forwarded"], True
+    )
+    assert after == before | {"1000": [False] * len(ADDRESSES), "alts": False, "forwarded": False}

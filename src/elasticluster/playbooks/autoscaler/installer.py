@@ -95,11 +95,11 @@ ExecReload={load}
 ExecStopPost={load}
 """
 _DELETE_TABLE = "add table inet elasticluster-metadata\ndelete table inet elasticluster-metadata\n"
-# Only HTTP and HTTPS are blocked, because the same addresses may serve DNS and NTP.
+# The same addresses may serve DNS and NTP. Besides HTTP, Google's also offer ALTS handshakes as the instance.
 _TABLE = """table inet elasticluster-metadata {{
     chain metadata {{
-        tcp dport {{ 80, 443 }} ip daddr 169.254.169.254 reject
-        tcp dport {{ 80, 443 }} ip6 daddr {{ fd00:ec2::254, fd20:ce::254, fe80::a9fe:a9fe }} reject
+        tcp dport != 53 ip daddr 169.254.169.254 reject
+        tcp dport != 53 ip6 daddr {{ fd00:ec2::254, fd20:ce::254, fe80::a9fe:a9fe }} reject
     }}
     chain output {{
         type filter hook output priority -10; policy accept;
