@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 import pytest
+import yaml
 from tests.support.playbooks.local_play import CONTAINER, ROLES, cluster, play, tasks
 
 pytestmark = pytest.mark.integration
@@ -46,6 +47,20 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     result = play(directory, {"block": steps, "vars": variables, "run_once": True})
     assert result.returncode == 0, result.stdout + result.stderr
     return {name: (directory / name).read_text() for name in TEMPLATES}
+
+
+def test_elastic_workers_are_updated_after_a_restart_if_slurm_keeps_their_saved_states(tmp_path):
+    steps = yaml.safe_load((ROLES / "slurm/tasks/controller.yml").read_text(encoding="utf-8"))
+    assert steps[-1].get("elasticluster_script", {}).get("name") == "elastic.py"
+    checks = [
+        {
+            "assert": {"that": f"({steps[-1]['when']}) == {expected}"},
+            "vars": {"slurm_node": {"version": version}, "slurm_live_kinds": ["gpu"]},
+        }
+        for version, expected in (([24, 11], False), ([25, 5], True), ([26, 5], True))
+    ]
+    result = play(tmp_path, {"block": checks, "run_once": True})
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 def test_slurm_conf_lists_unlaunched_workers_as_future_nodes(files: dict[str, str]) -> None:

@@ -103,7 +103,7 @@ def main(state: Path, conf: Path, services: Collection[str]) -> None:
         nodes = query_nodes()
         changes += [withdraw(nodes, list_absent(conf)), admit(nodes, wanted["addresses"])]
     except (SystemExit, KeyError):  # the controller does not answer, or has not loaded these files
-        (conf / "slurm.conf").touch()  # a restart applies the change instead
+        (conf / "slurm.conf").touch()  # restart it; the role then completes the change
         report(changed=True, current=False)
         return
     report(changed=any(changes), current=is_running(*services) and not has_unpushed_changes(state, conf))

@@ -49,3 +49,12 @@
         args: [push, "{{ slurm_state }}", /etc/slurm]
       changed_when: true
       when: elasticluster_pending | default({}) | length > 0 and "elasticluster_set_up" in group_names
+
+- name: Add and withdraw elastic workers after a restart # since 25.05, their saved states override slurm.conf
+  elasticluster_script:
+    name: elastic.py
+    args: ["{{ slurm_state }}", /etc/slurm, munge]
+    stdin: "{{ slurm_wanted | to_json }}"
+  when: slurm_node.version >= [25, 5] and slurm_live_kinds | length > 0
+  register: slurm_restored
+  changed_when: slurm_restored.rc == 0 and (slurm_restored.stdout | from_json).changed

@@ -13,14 +13,6 @@
     name: elastic.py
     args: ["{{ slurm_state }}", /etc/slurm, munge, "{{ ['mariadb', 'slurmdbd'] if slurm_accounting | bool else [] }}"]
     stdin: "{{ slurm_wanted | to_json }}"
-  vars:
-    slurm_wanted:
-      files:
-        slurm.conf: "{{ lookup('ansible.builtin.template', 'slurm.conf.j2') }}"
-        cgroup.conf: "{{ lookup('ansible.builtin.template', 'cgroup.conf.j2') }}"
-        gres.conf: "{{ lookup('ansible.builtin.template', 'gres.conf.j2') }}"
-      facts: "{{ slurm_facts_to_save }}"
-      addresses: "{{ slurm_worker_table | slurm_addresses(slurm_live_kinds) }}"
   when: slurm_live_kinds | length > 0
   register: slurm_members
   changed_when: slurm_members.rc == 0 and (slurm_members.stdout | from_json).changed

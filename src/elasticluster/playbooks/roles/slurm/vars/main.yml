@@ -65,3 +65,10 @@ slurm_live_kinds: >-
 # Whether this is the controller, and the resize needs nothing more from its files and services.
 slurm_is_current: >-
   {{ "elasticluster_set_up" in group_names and slurm_members.stdout is defined and (slurm_members.stdout | from_json).current }}
+slurm_wanted: # the input of elastic.py
+  files:
+    slurm.conf: "{{ lookup('ansible.builtin.template', 'slurm.conf.j2') }}"
+    cgroup.conf: "{{ lookup('ansible.builtin.template', 'cgroup.conf.j2') }}"
+    gres.conf: "{{ lookup('ansible.builtin.template', 'gres.conf.j2') }}"
+  facts: "{{ slurm_facts_to_save }}"
+  addresses: "{{ slurm_worker_table | slurm_addresses(slurm_live_kinds) }}"
