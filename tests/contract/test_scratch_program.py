@@ -108,6 +108,18 @@ def test_disk_with_contents_is_reported_and_left_alone(
     assert Path(device).read_bytes() == before
 
 
+@pytest.mark.parametrize("contents", [os.urandom, lambda size: b"\xff" * size], ids=["noise", "ones"])
+def test_new_disk_need_not_read_as_zeros(
+    scratch: Any, attach: Attach, contents: Callable[[int], bytes]
+) -> None:
+    device = attach()
+    Path(device).write_bytes(contents(SIZE))
+    assert scratch.describe_contents(device) == ""
+    with Path(device).open("r+b") as disk:
+        disk.write(b"a line of raw data\n" * 50)
+    assert "holds data" in scratch.describe_contents(device)
+
+
 def test_blank_disk_that_is_in_use_is_left_alone(scratch: Any, attach: Attach) -> None:
     device = attach()
     with os.fdopen(os.open(device, os.O_RDONLY | os.O_EXCL), "rb"):

@@ -47,7 +47,11 @@ FLUSH_SECONDS = 20  # enough for canceled jobs to close their files
 MAX_RETRY_DELAY = 600  # seconds; rclone waits up to half of this after a failed upload
 DENIED_RE = re.compile(r"AccessDenied|Forbidden|AllAccessDisabled|(?:Error|[Cc]ode:) 40[13]\b")
 BAD_KEY_RE = re.compile(r"InvalidAccessKeyId|SignatureDoesNotMatch|invalid_grant")
-REGION_RE = re.compile(r"BucketRegionError|PermanentRedirect|AuthorizationHeaderMalformed")
+REGION_RE = re.compile(
+    r"BucketRegionError|PermanentRedirect|AuthorizationHeaderMalformed|IllegalLocationConstraint"
+)
+OPT_IN_REGION_RE = re.compile(r"The ([a-z]+(?:-[a-z]+)+-\d+) location constraint is incompatible")
+SET_REGION = "set bucket_region="
 MISSING_RE = re.compile(r"NoSuchBucket|directory not found|bucket does not exist")
 PERMISSIONS = {
     ("s3", False): "s3:ListBucket, s3:GetBucketLocation and s3:GetObject",
@@ -114,6 +118,16 @@ def summarize(bucket: Bucket, output: str) -> str:
     return " ".join(message.split())[:500]
 
 
+def build_rclone_command(bucket: Bucket) -> list[str]:
+    """Rclone takes an ETag for an MD5 sum, which is wrong for S3 objects that are encrypted with KMS.
+
+    S3 itself still checks uploads. Releases that lack the variable's option would reject it as a flag.
+    """
+    if bucket.service != "s3":
+        return ["rclone"]
+    return ["env", "RCLONE_S3_USE_MULTIPART_ETAG=false", "rclone", "--ignore-checksum"]
+
+
 def build_rclone_config(bucket: Bucket) -> str:
     has_identity = not bucket.key and bucket.access != "public"
     options = {"env_auth": str(has_identity).lower(), "no_check_bucket": "true"}
@@ -156,7 +170,9 @@ def explain(bucket: Bucket, output: str, *, writing: bool) -> str:
     if BAD_KEY_RE.search(output):
         return f"{bucket} rejected the key in bucket_key_file as invalid"
     if REGION_RE.search(output):  # S3 also denies the region lookup, even for most public buckets
-        return f"{bucket} is not in region {bucket.region or 'us-east-1'}: set bucket_region to its region"
+        named = OPT_IN_REGION_RE.search(output)
+        advice = f"{SET_REGION}{named[1]}" if named else "set bucket_region to its region"
+        return f"{bucket} is not in region {bucket.region or 'us-east-1'}: {advice}"
     if DENIED_RE.search(output):
         who = "the key in bucket_key_file" if bucket.key else "the instance's identity"
         needs = f"{who} needs {PERMISSIONS[bucket.service, writing]}"
@@ -176,7 +192,12 @@ def probe(bucket: Bucket, *, write: bool, strict: bool = False) -> str:
     with tempfile.NamedTemporaryFile("w", dir="/run") as config:
         config.write(build_rclone_config(bucket))
         config.flush()
-        rclone = ["rclone", f"--config={config.name}", "--retries=1", "--low-level-retries=3"]
+        rclone = [
+            *build_rclone_command(bucket),
+            f"--config={config.name}",
+            "--retries=1",
+            "--low-level-retries=3",
+        ]
         suffix = f"-{uuid.uuid4().hex}" if strict else ""  # a write can fail if another node deletes the file
         name = f"bucket:{bucket.path}/{PROBE}{suffix}"
         listed, output = run(*rclone, "lsf", f"{name}/", timeout=PROBE_SECONDS)  # the top level may be huge
@@ -299,21 +320,24 @@ def build_buckets(settings: dict[str, Any]) -> Iterator[Bucket]:
         )
 
 
-def check_new(bucket: Bucket, current: dict[str, Bucket]) -> None:
+def check_new(bucket: Bucket, current: dict[str, Bucket]) -> Bucket:
+    """Return a usable bucket, with its region added if rclone cannot find that by itself."""
     path = Path(bucket.mount)
     if bucket.mount not in current and (get_mounted_type(bucket.mount) or any(path.glob("*"))):
         raise BucketError(f"{path} is already in use, and mounting would hide its files; choose another path")
     old = current.get(bucket.mount)
     is_new = old is None or old._replace(key=bucket.key) != bucket  # a full bucket's key can still be rotated
     if problem := probe(bucket, write=bucket != old, strict=is_new):
+        if not bucket.region and (named := re.search(rf": {SET_REGION}([\w-]+)$", problem)):
+            return check_new(bucket._replace(region=named[1]), current)
         raise BucketError(problem)
+    return bucket
 
 
 def apply(settings: dict[str, Any]) -> None:
     """Apply new settings. If any bucket is unusable, the node keeps all of its old ones."""
-    wanted, current = {bucket.mount: bucket for bucket in build_buckets(settings)}, load()
-    for bucket in wanted.values():
-        check_new(bucket, current)
+    current = load()
+    wanted = {bucket.mount: check_new(bucket, current) for bucket in build_buckets(settings)}
     for old in current.values():
         new = wanted.get(old.mount)
         if new != old:
@@ -405,8 +429,10 @@ def serve(bucket: Bucket, user: str = "root") -> None:
         "--vfs-write-back=1s",
         "--vfs-cache-max-age=1m",
         "--vfs-cache-mode=writes" if bucket.access == "rw" else "--read-only",
+        *(["--no-checksum"] if bucket.service == "s3" else []),  # when reading
     ]
-    os.execvp("rclone", ["rclone", "mount", *options, f"bucket:{bucket.path}", bucket.mount])  # noqa: S606
+    command = [*build_rclone_command(bucket), "mount", *options, f"bucket:{bucket.path}", bucket.mount]
+    os.execvp(command[0], command)  # noqa: S606
 
 
 def main(command: str, argument: str = "", *others: str) -> None:

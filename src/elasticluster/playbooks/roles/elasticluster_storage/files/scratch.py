@@ -20,6 +20,7 @@ import struct
 import subprocess
 import sys
 import time
+import zlib
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
@@ -34,6 +35,7 @@ ARRAY = "/dev/md/elasticluster-scratch"
 ARRAY_HOST, ARRAY_NAME = "elasticluster", "scratch"
 DEVICE_WAIT = 30  # seconds
 CHECKED_BYTES = 16 * 2**20  # at each end of a disk
+BLOCK_BYTES = 4096
 SLURM_HOOKS = {
     "taskprolog": ("slurm-task-prolog", "jobs get no TMPDIR in the scratch space"),
     "epilog": ("slurm-epilog", "jobs' directories will fill the scratch space"),
@@ -82,6 +84,14 @@ def is_member(device: str) -> bool:
     )
 
 
+def is_unwritten(data: bytes) -> bool:
+    """Return whether data looks like a new disk's: all zeros, all ones or, if it is encrypted, all noise."""
+    if not data.strip(b"\0") or not data.strip(b"\xff"):
+        return True
+    blocks = (data[start : start + BLOCK_BYTES] for start in range(0, len(data), BLOCK_BYTES))
+    return all(len(zlib.compress(block, 1)) >= len(block) for block in blocks)
+
+
 def describe_contents(device: str) -> str:
     """Return why a disk must not be formatted, or an empty string if it is blank and unused."""
     try:
@@ -92,7 +102,7 @@ def describe_contents(device: str) -> str:
         with os.fdopen(os.open(device, os.O_RDONLY | os.O_EXCL), "rb") as disk:
             head = disk.read(CHECKED_BYTES)
             disk.seek(-len(head), os.SEEK_END)
-            return "it holds data without a file system" if (head + disk.read()).strip(b"\0") else ""
+            return "" if is_unwritten(head + disk.read()) else "it holds data without a file system"
     except OSError as error:
         return f"it cannot be opened: {error.strerror}"
     except ScratchError as error:
