@@ -32,6 +32,7 @@ USERS = {"alice": 2001, "bob": "2002"}
 class Node:
     def __init__(self, container):
         self.container = container
+        self.python = "python3"
 
     def run(self, script, stdin="", *, check=True):
         command = ["docker", "exec", "--interactive", self.container.id, "sh", "-ec", script]
@@ -41,7 +42,7 @@ class Node:
 
     def call(self, **options):
         source = (PLAYBOOKS / "library/elasticluster_accounts.py").read_text()
-        return json.loads(self.run("python3", source.replace(JSONARGS, json.dumps(DEFAULTS | options))))
+        return json.loads(self.run(self.python, source.replace(JSONARGS, json.dumps(DEFAULTS | options))))
 
     def apply(self, **options):
         """Apply options twice, which must change nothing more, and return the first run's messages."""
@@ -100,6 +101,14 @@ def test_upgrade_does_not_lock_users_removed_by_earlier_release(node, existing_h
     assert ("bob was not locked" if existing_host else "Locked user bob") in report
     node.apply()
     assert [name for name in ("alice", "bob", "gone") if node.is_locked(name)] == locked
+
+
+def test_uid_changes_on_an_nfs_client_although_root_cannot_enter_the_home_directory(node):
+    node.apply(users=USERS)
+    node.python = "setpriv --bounding-set=-dac_override,-dac_read_search python3"
+    node.apply(users={**USERS, "bob": 2012}, create_homes=False)
+    assert node.run("id -u bob; stat -c %u /home/bob").split() == ["2012", "2002"]
+    assert "usermod" in node.call(users={"alice": 2011, "bob": 2012})["msg"]  # on the server, it is a fault
 
 
 def test_new_node_reserves_the_uids_of_removed_users(node):

@@ -57,6 +57,26 @@ def cluster(new_user, engine, tmp_path_factory, monkeypatch):
     assert left == []
 
 
+@pytest.mark.full
+def test_edits_of_users_and_mounts_succeed_at_once_although_nfs_squashes_root(cluster):
+    def set_up(**variables):
+        lines = "".join(f"{name}={value}\n" for name, value in variables.items())
+        cluster.configure(original.replace("compute_groups=\n", f"compute_groups=\n{lines}"))
+        cluster.ok("setup", "home", timeout=1800)
+
+    def on_worker(script):
+        return cluster.ok("ssh", "home", "-n", "compute001", "--", script).split()
+
+    original = (cluster.home / ".elasticluster/config").read_text()
+    mounts = '["/usr/share /home/archive none bind"]'
+    set_up(global_var_common_users="{bob: 2002}", compute_var_common_mounts=mounts)
+    assert on_worker("findmnt -no TARGET /home/archive") == ["/home/archive"]
+
+    set_up(global_var_common_users="{bob: 2012}")
+    assert on_worker("id -u bob; cat /etc/fstab /proc/mounts | grep -c /home/archive || :") == ["2012", "0"]
+    assert cluster.ssh("stat -c %u /home/bob", cluster="home").strip() == "2012"
+
+
 def test_only_the_node_that_serves_shared_home_is_protected_from_removal(cluster):
     cluster.ssh("echo frontend >file", cluster="home")
     append = "stat -fc %T .; cat file; echo worker >>file"

@@ -14,7 +14,7 @@ from elasticluster.setup.accounts import find_account_problems
 from elasticluster.setup.arguments import find_option_problem
 from elasticluster.setup.custom_playbooks import find_role_problems, playbook_problem
 from elasticluster.setup.demand import DEMAND_SCRIPT
-from elasticluster.setup.home import check_home_server, find_home_server
+from elasticluster.setup.home import check_home_server, check_mount_points, find_home_server
 from elasticluster.setup.inventory import group_members
 from elasticluster.setup.open_ports import find_port_problems
 from elasticluster.setup.schema import SetupSchema, folder_problem, program_problem, run_check
@@ -81,6 +81,7 @@ def _check_groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     yield from _check_batch_conflicts(settings, kinds)
     yield from _check_kind_names(settings, kinds)
     yield from check_home_server(settings, cluster)
+    yield from check_mount_points(settings, cluster)
     for kind in cluster.elastic:
         if reason := next(_list_scaling_obstacles(settings, cluster, kind), ""):
             yield f"kind '{kind}' cannot be elastic, because {reason}: remove `{kind}_nodes_max`"

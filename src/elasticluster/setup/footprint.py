@@ -25,13 +25,14 @@ _BASE = Footprint(
         "/etc/systemd/*.conf.d/*elasticluster.conf",
         "/etc/needrestart/conf.d/elasticluster.conf",
         "/etc/firewalld/zones/trusted.xml",
+        "/etc/ufw/user*.rules",
         "/etc/apt/apt.conf.d/90elasticluster-proxy",
         "/etc/profile.d/zz-elasticluster-banner.sh",
         "/etc/sudoers.d/elasticluster-admins",
     ),
     changes=(
         "login banner: added after the host's own",
-        "firewall: firewalld, if it is running, trusts the nodes' subnet",
+        "firewall: firewalld or ufw, if it is running, trusts the nodes' subnet",
         "packages: installed as needed, and not removed afterwards",
     ),
 )

@@ -1,15 +1,20 @@
-"""Selection of the NFS server for ``/home``.
+"""Selection of the NFS server for ``/home``, and the limits that NFS sets.
 
 The choice is stored with the cluster, because the files are on the chosen node.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import contextlib
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
 
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, Json
+from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
+from elasticluster.setup.variables import convert_value
 
 _VARIABLE = "common_home_server"
 _GROUP = "nfs_server"
@@ -58,3 +63,37 @@ def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[st
     server = cluster.home_server and find_home_server(settings, cluster)
     if server and cluster.nodes and not any(node.name == server and node.staying for node in cluster.nodes):
         yield f"node '{server}' serves /home and cannot be removed"
+
+
+def is_home_on_nfs(variables: Mapping[str, Json], facts: Mapping[str, Json]) -> bool:
+    """Return whether a kind with these variables and cloud provider's facts shares ``/home`` over NFS."""
+    return bool(variables.get("common_shared_home", facts.get("shared_home", "nfs")) == "nfs")
+
+
+def check_mount_points(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
+    """Reject mount points inside a home directory, which root cannot enter on an NFS client."""
+    server = cluster.node(find_home_server(settings, cluster))
+    if settings.playbook or not server:
+        return
+    is_new = not any(node.requested for node in cluster.nodes)  # volumes cannot be moved later
+    points = []
+    for kind in {spec.kind: None for spec in cluster.specs if spec.kind != server.kind}:
+        variables = settings.kind_vars.get(kind, {})
+        if variables.get("common_shared_home") != "none":
+            points += [("common_mounts", point) for point in _list_mount_points(variables)]
+            points += [("volumes", volume.mount) for volume in cluster.volumes if is_new]
+    for key, point in dict.fromkeys(points):
+        if posixpath.dirname(posixpath.normpath(f"/{point.lstrip('/')}")).startswith("/home/"):
+            yield (
+                f"{key}: cannot mount '{point}' inside a shared home directory, which root cannot enter on "
+                "other nodes: choose a directory outside /home or directly below it, and link to that"
+            )
+
+
+def _list_mount_points(variables: Mapping[str, Json]) -> list[str]:
+    with contextlib.suppress(ValueError):  # reported with the other invalid variables
+        lines = convert_value("common_mounts", variables.get("common_mounts", []))
+        if not is_template(lines):
+            masked = (re.sub(r"\{\{.*?\}\}", "…", str(line)) for line in lines)
+            return [point for line in masked for point in line.split()[1:2]]
+    return []

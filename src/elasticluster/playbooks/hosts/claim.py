@@ -354,6 +354,7 @@ def reload_services(backup: dict[str, Any]) -> None:
         run("/usr/sbin/sshd", "-t")  # sshd would exit if it reloaded an invalid configuration
         run("systemctl", "reload", unit)
     run("firewall-cmd", "--reload", check=False)
+    run("ufw", "reload", check=False)
     run("exportfs", "-ra", check=False)
     run("nft", "delete", "table", "inet", "elasticluster", check=False)
 

@@ -44,6 +44,7 @@ HOME = Path("/home")
 HEADER = "# Written by ElastiCluster: do not edit here.\n"
 EXPIRED = "1"  # days since 1970; PAM then denies SSH, cron, at, su and sudo, whatever the credentials
 FIRST_REGULAR_UID = 1000
+HOME_NOT_UPDATED = 12  # exit status of usermod
 
 
 class Process(NamedTuple):
@@ -287,7 +288,7 @@ class Accounts:
         if not find(pwd.getpwnam, name):
             self.create_user(name, uid, create_home=self.params["create_homes"])
         elif uid not in (None, pwd.getpwnam(name).pw_uid):
-            self.change("usermod", f"--uid={uid}", "--", name)
+            self.change_uid(name, uid)
         user, entry = pwd.getpwnam(name), self.registry["users"][name]
         entry["uid"] = user.pw_uid
         if self.params["create_homes"] and not Path(user.pw_dir).exists():
@@ -296,6 +297,16 @@ class Accounts:
             self.change("usermod", *entry["unlock"], "--", name)
             del entry["unlock"]
             self.notices.append(f"Unlocked user {name} on {{nodes}}.")
+
+    def change_uid(self, name: str, uid: int | None) -> None:
+        """Change a UID. usermod then tries to pass on the user's files, which NFS leaves to their server."""
+        try:
+            self.change("usermod", f"--uid={uid}", "--", name)
+        except subprocess.CalledProcessError as error:
+            is_changed = error.returncode == HOME_NOT_UPDATED and pwd.getpwnam(name).pw_uid == uid
+            if self.params["create_homes"] or not is_changed:
+                raise
+            self.changed = True
 
     def remove_user(self, name: str) -> None:
         entry = self.registry["users"][name]

@@ -9,7 +9,7 @@ Options:
     subnets: the cluster's networks.
     trusted: other networks that may connect.
     ssh_port: stays open even if it is within a port range.
-    open: ports that `sources` may reach as well. They are also opened in firewalld, if it is running.
+    open: ports that `sources` may reach as well. They are also opened in a running firewalld or ufw.
     sources: networks; if empty, any address.
     shared: the ports that the cloud's firewall opens, which are all among `ports`.
 """
@@ -27,6 +27,7 @@ from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-unty
 STATE = Path("/etc/elasticluster/firewall.json")
 RULES = Path("/etc/elasticluster/firewall.nft")
 SERVICE = Path("/etc/firewalld/services/elasticluster.xml")
+PROFILE = Path("/etc/ufw/applications.d/elasticluster")
 UNIT = Path("/etc/systemd/system/elasticluster-firewall.service")
 UNIT_TEXT = """\
 # Written by ElastiCluster: do not edit here.
@@ -158,6 +159,26 @@ def open_in_firewalld(module: AnsibleModule, entries: list[str]) -> bool:
     return True
 
 
+def open_in_ufw(module: AnsibleModule, entries: list[str]) -> bool:
+    """Open exactly these ports in ufw, as one application profile; return whether that changed."""
+    ufw = module.get_bin_path("ufw") if entries or PROFILE.exists() else None
+    status = module.run_command([ufw, "status"], environ_update={"LC_ALL": "C"})[1] if ufw else ""
+    if not status.startswith("Status: active"):
+        return False
+    if not entries:
+        module.run_command([ufw, "delete", "allow", PROFILE.name], check_rc=True)
+        PROFILE.unlink()
+        return True
+    ports = "|".join(entry.replace("-", ":") for entry in entries)
+    text = f"[{PROFILE.name}]\ntitle=ElastiCluster\ndescription=The cluster's open_ports\nports={ports}\n"
+    is_allowed = any(line.startswith(f"{PROFILE.name} ") for line in status.splitlines())
+    if not write_file(PROFILE, text) and is_allowed:
+        return False
+    for arguments in (["app", "update", PROFILE.name], ["allow", PROFILE.name], ["reload"]):
+        module.run_command([ufw, *arguments], check_rc=True)
+    return True
+
+
 def main() -> None:
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
     lists, optional = ("ports", "subnets", "trusted"), ("open", "sources", "shared")
@@ -169,7 +190,8 @@ def main() -> None:
         }
     )
     is_extension = module.params["state"] == "extended"
-    changed = not is_extension and open_in_firewalld(module, module.params["open"])
+    entries = module.params["open"]
+    changed = not is_extension and (open_in_firewalld(module, entries) | open_in_ufw(module, entries))
     if module.params["state"] == "absent" or not (is_extension or module.params["ports"]):
         module.exit_json(changed=delete_rules(module) or changed)
     state: dict[str, Any] = {name: sorted({*module.params[name]}) for name in lists}

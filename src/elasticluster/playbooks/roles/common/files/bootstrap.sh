@@ -108,6 +108,8 @@ if [ -d /etc/ssh/elasticluster ] && [ ! -e $banner ] && [ ! -e $registry ]; then
 [ -z "${11-}" ] || update_file $banner "$(printf %s "${11}")" || :
 accounts=false
 if [ -e $registry ]; then accounts=true; fi
+mounts=false
+if grep -qs ',comment=elasticluster ' /etc/fstab; then mounts=true; fi
 container=false
 if [ -e /run/systemd/container ]; then container=true; fi
 clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
@@ -115,6 +117,6 @@ printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "cloc
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
 printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
 printf '"addresses": "%s", ' "$(hostname -I 2>/dev/null)"
-printf '"login_uid": %s, "accounts": %s, ' "$(id -u "$login")" "$accounts"
+printf '"login_uid": %s, "accounts": %s, "mounts": %s, ' "$(id -u "$login")" "$accounts" "$mounts"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"

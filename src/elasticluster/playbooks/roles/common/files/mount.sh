@@ -3,6 +3,7 @@
 #
 # usage: mount.sh DEVICE /MOUNT/POINT TYPE OPTIONS, as in fstab(5)
 set -eu
+umask 022 # sudo keeps a stricter umask of the login user
 device=$1 mount_point=$2 type=$3 options=$4
 line="$device $mount_point $type $options 0 0"
 changed=''
@@ -45,7 +46,6 @@ migrate_homes() { # copy home directories to the volume before it is mounted ove
     rmdir "$new"
 }
 
-# Check before editing fstab, or the next boot would mount a volume that was rejected.
 case $device in UUID=*)
     if ! mountpoint -q "$mount_point"; then
         [ "$mount_point" != /home ] || migrate_homes
@@ -56,15 +56,22 @@ case $device in UUID=*)
     fi
     ;;
 esac
+if ! mountpoint -q "$mount_point"; then
+    if ! mkdir -p "$mount_point"; then
+        echo "Cannot create the mount point $mount_point. On NFS, root has no special rights:" \
+            "create the directory on the server, or choose one elsewhere." >&2
+        exit 1
+    fi
+    trial=$(mktemp) # an entry that fails must not get into fstab, where it could block the next boot
+    trap 'rm -f "$trial"' EXIT
+    printf '%s\n' "$line" >"$trial"
+    mount --fstab "$trial" "$mount_point"
+    changed=yes
+fi
 if ! grep -qxF "$line" /etc/fstab; then
     sed -i "\\|^[^# ]* $mount_point |d" /etc/fstab
     printf '%s\n' "$line" >>/etc/fstab
     systemctl daemon-reload
-    changed=yes
-fi
-if ! mountpoint -q "$mount_point"; then
-    mkdir -p "$mount_point"
-    mount "$mount_point"
     changed=yes
 fi
 case $device in UUID=*)

@@ -43,7 +43,7 @@ argument_specs:
         description:
           - >-
             Existing file systems to mount, given as C(fstab) entries such as
-            C(10.0.0.5:/export /data nfs rw,hard,_netdev,nofail).
+            C(10.0.0.5:/export /data nfs rw,hard,_netdev,nofail). Mount points cannot be inside a shared home directory.
       common_shared_home:
         type: str
         choices: [volume, nfs, none]

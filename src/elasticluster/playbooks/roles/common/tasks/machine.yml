@@ -37,7 +37,7 @@
     name: systemd-logind
     files: [/etc/systemd/logind.conf.d/elasticluster.conf]
 
-- name: Allow cluster traffic in firewalld
+- name: Allow cluster traffic in firewalld and ufw
   elasticluster_script:
     name: firewall.sh
     args: ["{{ common_addresses }}"]

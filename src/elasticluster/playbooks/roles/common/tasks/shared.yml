@@ -5,6 +5,10 @@
   ansible.builtin.include_tasks: names.yml
   when: common_has_resolver
 
+- name: Remove former file systems # first, because others may take their mount points
+  ansible.builtin.include_tasks: former-mounts.yml
+  when: common_has_had_mounts
+
 - name: Mount the volumes
   ansible.builtin.include_tasks: volumes.yml
   when: common_volumes | length > 0

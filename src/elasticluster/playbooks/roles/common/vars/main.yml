@@ -78,6 +78,8 @@ common_proxy: "{{ {'http_proxy': common_proxy_url, 'https_proxy': common_proxy_u
 
 common_mount_fields: "{{ common_mounts | map('common_parse_mount') | map(attribute='fields') }}"
 common_mount_credentials: "{{ common_mounts | map('common_parse_mount') | selectattr('file', 'defined') | map(attribute='file') }}"
+common_mount_points: "{{ common_mount_fields | map(attribute=1) }}"
+common_has_had_mounts: "{{ common_is_new and common_system.mounts | default(false) }}"
 common_mount_types: "{{ common_mount_fields | map(attribute=2, default='') | unique }}"
 common_mount_helpers: >-
   {{ ([common_software.nfs_client] if common_mount_types | intersect(["nfs", "nfs4"]) else [])
@@ -106,6 +108,7 @@ common_former_users: "{{ elasticluster.former_users | default({}) }}"
 # A node that has had accounts may have some to lock, even if the template now lists none.
 common_has_accounts: >-
   {{ [common_users, common_groups, common_admins, common_is_new and (common_former_users or common_system.accounts | default(false))] is any }}
+common_creates_homes: "{{ common_shared_home == 'none' or inventory_hostname == (common_home_server or elasticluster.nodes | first) }}"
 common_authorized_keys: >- # one line per key
   {{ dict(common_user_keys | zip(common_user_keys.values() | batch(1) | map("flatten") | map("join", common_newline))) }}
 common_newline: "\n"

@@ -1,0 +1,89 @@
+"""`common_mounts` on a node, in a mount namespace with its own /etc and /home."""
+
+import shutil
+import subprocess
+
+import pytest
+from tests.support.playbooks.local_play import ROLES, play, step
+from tests.support.playbooks.programs import install
+
+pytestmark = [pytest.mark.integration, pytest.mark.requires("root")]
+
+ROOT_LINE = "LABEL=root / ext4 defaults 0 1\n"
+OURS = "defaults,comment=elasticluster"
+PREPARE = f"""
+mount --bind etc /etc; mount --bind home /home; PATH=$PWD/bin:$PATH
+add() {{ sh {ROLES}/common/files/mount.sh "$@"; }}
+keep() {{ sh {ROLES}/common/files/unmount.sh "$@"; }}
+"""
+SQUASHED = "setpriv --bounding-set=-dac_override,-dac_read_search"  # as root is on an NFS client
+
+
+@pytest.fixture
+def node(tmp_path):
+    """Return a function that runs a script, and returns its output and the added fstab entries."""
+    for name in ("etc/elasticluster/mounts", "home", "bin", "share"):
+        (tmp_path / name).mkdir(parents=True)
+    shutil.copytree("/etc/alternatives", tmp_path / "etc/alternatives", symlinks=True)
+    (tmp_path / "etc/fstab").write_text(ROOT_LINE)
+    install(tmp_path / "bin", "systemctl", "")
+
+    def run(script):
+        command = ["unshare", "--mount", "sh", "-ec", f"exec 2>&1\n{PREPARE}{script}"]
+        done = subprocess.run(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, check=False)
+        assert done.returncode == 0, done.stdout
+        return done.stdout, (tmp_path / "etc/fstab").read_text().removeprefix(ROOT_LINE).splitlines()
+
+    return run
+
+
+def test_mount_point_that_root_cannot_create_is_explained_and_gets_no_fstab_entry(node):
+    output, entries = node(f"""
+        install -d -m 0700 -o 1000 /home/me
+        if {SQUASHED} sh {ROLES}/common/files/mount.sh tmpfs /home/me/data tmpfs rw; then exit 1; fi""")
+    assert entries == []
+    assert "create the directory on the server" in output
+
+
+def test_failed_mount_leaves_the_previous_fstab_entry(node):
+    _, entries = node("""
+        add tmpfs /home/data tmpfs size=1m; umount /home/data
+        if add tmpfs /home/data tmpfs size=nonsense; then exit 1; fi""")
+    assert entries == ["tmpfs /home/data tmpfs size=1m 0 0"]
+
+
+def test_only_our_unlisted_mounts_are_removed(node, tmp_path):
+    (tmp_path / "etc/elasticluster/mounts/old.credentials").touch()
+    output, entries = node(f"""
+        for name in old old/inner kept; do add $PWD/share /home/$name none bind,{OURS}; done >/dev/null
+        add $PWD/share /home/theirs none bind >/dev/null
+        keep /home/kept; echo again; keep /home/kept
+        findmnt -rno TARGET | grep ^/home/""")
+    assert output.split() == ["changed", "changed", "again", "/home/kept", "/home/theirs"]
+    assert [entry.split()[1] for entry in entries] == ["/home/kept", "/home/theirs"]
+    assert not [*(tmp_path / "etc/elasticluster/mounts").iterdir()]
+
+
+def test_unlisted_mount_stays_until_the_next_boot_if_it_is_busy_or_in_memory(node):
+    output, entries = node(f"""
+        add $PWD/share /home/busy none bind,{OURS}; add tmpfs /home/memory tmpfs {OURS}
+        echo result >/home/memory/file; exec 9>/home/busy/file
+        keep; mountpoint /home/busy; cat /home/memory/file""")
+    assert entries == []
+    warned = [line.split()[1] for line in output.splitlines() if line.startswith("warning")]
+    assert (warned, output.split()[-1]) == (["/home/memory", "/home/busy"], "result")
+
+
+def test_server_creates_the_workers_mount_points_in_exported_directories(tmp_path):
+    volume = tmp_path / "volume"
+    lines = [f"nas:/a {path} nfs rw" for path in (volume / "a", tmp_path / "volume2/b")]
+    facts = {"common_mounts": f"{{{{ {lines} if inventory_hostname == 'big001' else [] }}}}"}
+    create = step("Create the mount points in exported directories")
+    done = play(
+        tmp_path,
+        {"ansible.builtin.set_fact": {**facts, "common_shared_volumes": [str(volume)]}},
+        step("Determine whether the node mounts /home"),
+        {"when": step("Set up the NFS server")["when"], "block": [create]},
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert ((volume / "a").is_dir(), (tmp_path / "volume2").exists()) == (True, False)

@@ -1,0 +1,65 @@
+"""Mount points inside a home directory, which root cannot enter on an NFS client."""
+
+import pytest
+
+from elasticluster.conf import make_creator
+
+CONFIG = """\
+[cloud/lab]
+provider=docker
+[login/lab]
+image_user=debian
+[setup/lab]
+frontend_groups=slurm_master
+compute_groups=slurm_worker
+{setup}
+[cluster/lab]
+cloud=lab
+login=lab
+setup=lab
+image_id=debian-13
+flavor=1cpu-1ram
+frontend_nodes=1
+compute_nodes=0
+compute_nodes_max=2
+{cluster}
+"""
+
+
+@pytest.fixture
+def check(tmp_path):
+    def check(setup="", cluster=""):
+        (tmp_path / "config").write_text(CONFIG.format(setup=setup, cluster=cluster))
+        creator = make_creator(tmp_path / "config", str(tmp_path / "storage"))
+        return [problem.message for problem in creator.problems()]
+
+    return check
+
+
+def mount(point, kind="global"):
+    return f'{kind}_var_common_mounts=["nas:/archive {point} nfs rw,hard"]'
+
+
+@pytest.mark.parametrize("point", ["/home/debian/archive", "//home/./lab/a/b/", "/srv/../home/bob/archive"])
+def test_mount_point_inside_a_home_directory_is_rejected(check, point):
+    (problem,) = check(mount(point))
+    assert f"common_mounts: cannot mount '{point}'" in problem
+
+
+def test_volume_inside_a_home_directory_is_rejected(check):
+    (problem,) = check(cluster="volumes=results:10:/home/debian/results")
+    assert "volumes: cannot mount '/home/debian/results'" in problem
+
+
+@pytest.mark.parametrize(
+    "setup",
+    [
+        mount("/home"),
+        mount("/home/archive/"),
+        mount("/homes/a/b"),
+        mount("/home/debian/archive", kind="frontend"),
+        mount("/home/debian/archive") + "\nglobal_var_common_shared_home=none",
+    ],
+)
+def test_mount_point_that_root_can_reach_is_accepted(check, setup):
+    assert check(setup) == []
