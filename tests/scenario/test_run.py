@@ -516,6 +516,16 @@ def test_cluster_without_a_shared_home_is_rejected_up_front(simulation):
     assert not simulation.provider().list_instances()
 
 
+def test_root_login_is_rejected_up_front_only_if_home_is_on_nfs(simulation):
+    simulation.config["login/test"]["image_user"] = "root"
+    result = simulation.run("run a job.sh")
+    assert (result.code, "image_user=root" in result.output) == (255, True)
+    assert not simulation.provider().list_instances()
+    setup = simulation.config[f"setup/{simulation.config['cluster/a']['setup']}"]
+    setup["global_var_common_shared_home"] = "volume"
+    assert simulation.run("run a job.sh").code == 7
+
+
 def make_elastic(world):
     world.config["cluster/a"].update(compute_nodes=0, compute_nodes_max=2)
     world.ok("start a")

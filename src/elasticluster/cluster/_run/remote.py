@@ -29,6 +29,7 @@ from elasticluster.exceptions import (
 from elasticluster.model import Json, NodeState, SshTarget
 from elasticluster.playbooks.run import agent
 from elasticluster.playbooks.run.progress import STATUS
+from elasticluster.setup.home import is_home_on_nfs
 from elasticluster.ssh.errors import ConnectionLostError, NoResponseError, UnreachableError
 from elasticluster.ssh.runner import Runner, Session
 
@@ -77,12 +78,24 @@ class Remote:
         record, variables = self.cluster.record, getattr(self.cluster.setup_provider, "environment", {})
         kinds = {*(node.kind for node in record.nodes), *record.elastic}
         unshared = any(variables.get(kind, {}).get("common_shared_home") == "none" for kind in kinds)
-        if unshared and (len(record.nodes) > 1 or record.elastic):
+        if len(record.nodes) <= 1 and not record.elastic:
+            return
+        if unshared:
             raise ConfigurationError(
                 f"`run` needs a shared /home, but template '{record.template}' sets common_shared_home=none.",
                 hint="Remove that setting, or change it to `volume` if the nodes already share /home.\n"
                 "Otherwise, log in and submit the job directly.",
             )
+        master = record.node(self.master)
+        if master and master.spec.image_user == "root":
+            facts = self.cluster.cloud_provider.node_vars(master.spec.flavor)
+            if is_home_on_nfs(variables.get(master.kind, {}), facts):
+                raise ConfigurationError(
+                    f"`run` cannot work with image_user=root in template '{record.template}': on the "
+                    "workers, NFS denies root access to its files in /home.",
+                    hint="Start a cluster whose `image_user` is another user with sudo, or log in and submit "
+                    "the job directly.",
+                )
 
     def call(self, verb: str, **args: Json) -> Json:
         return self.retry(lambda: self.request(verb, args))
