@@ -32,11 +32,11 @@ class Access:
     context: Mapping[str, str] = field(default_factory=dict)
 
 
-def authorize(cloud: Cloud, call: Call, principal: str, policies: Sequence[Policy]) -> None:
-    """Refuse a call unless the policies allow it."""
+def authorize(cloud: Cloud, call: Call, principal: str, policies: Sequence[Policy], log: str = "") -> None:
+    """Refuse a call unless the policies allow it. The file `log` gets one line of JSON for each check."""
     for access in _list_accesses(cloud, call):
         check = replace(access, context={"aws:RequestedRegion": call.region, **access.context})
-        if log := cloud.settings.authorization_log:
+        if log:
             with Path(log).open("a", encoding="utf-8") as file:
                 file.write(json.dumps({"policies": policies, "access": asdict(check)}) + "\n")
         if not is_allowed(policies, check):

@@ -57,14 +57,13 @@ class Settings:
         consistency_seconds: time until a new instance appears in listings.
         volume_seconds: time until a new volume is available.
         capacity: maximum number of instances, by availability zone.
-        vcpu_limit: quota for the vCPUs of running On-Demand Instances, which Service Quotas also reports.
+        vcpu_limit: vCPU quota across all instances.
         free_plan: whether the account can launch only instance types that are eligible for the Free Tier.
         spot_capacity: maximum number of Spot Instances; None for no limit.
         has_spot_role: whether the service-linked role for Spot Instances exists.
         reservations: the response fields of each Capacity Reservation, by ID.
         iam_seconds: time until EC2 accepts a new instance profile.
         user_policy: the IAM policy of the user with the access key; None allows everything.
-        authorization_log: a file that gets one line of JSON for each authorization check.
     """
 
     latency: float = 0
@@ -81,7 +80,6 @@ class Settings:
     reservations: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     iam_seconds: float = 0
     user_policy: Mapping[str, Any] | None = None
-    authorization_log: str = ""
 
 
 @dataclass

@@ -44,10 +44,12 @@ class Layer:
         self._without_mfa: set[str] = set()  # the access keys of such sessions
         self._metadata = Metadata(cloud, region)
         self._throttle: Throttle | None = None
+        self._log = ""
         self._work = threading.Lock()  # moto is not thread-safe
 
     def set(self, **settings: Any) -> None:
-        """Update the cloud's settings."""
+        """Update the cloud's settings. `authorization_log` names a file for the authorization checks."""
+        self._log = settings.pop("authorization_log", self._log)
         for name, value in settings.items():
             if not hasattr(self._cloud.settings, name):
                 raise AttributeError(f"there is no setting '{name}'")
@@ -63,7 +65,7 @@ class Layer:
             self._cloud.reset()
             self.calls.clear()
             self.faults.clear()
-            self._throttle = None
+            self._throttle, self._log = None, ""
 
     def machines(self, region: str) -> list[dict[str, Any]]:
         """Call :meth:`Cloud.machines` under the backend lock."""
@@ -138,9 +140,9 @@ class Layer:
     def _authorize(self, call: Call) -> None:
         if session := self._metadata.sessions.get(call.access_key):
             principal = f"arn:aws:sts::{ACCOUNT}:assumed-role/{session.role}/{session.instance}"
-            authorize(self._cloud, call, principal, list_role_policies(self._cloud, session.role))
+            authorize(self._cloud, call, principal, list_role_policies(self._cloud, session.role), self._log)
         elif policy := self._cloud.settings.user_policy:
-            authorize(self._cloud, call, f"arn:aws:iam::{ACCOUNT}:user/tester", [policy])
+            authorize(self._cloud, call, f"arn:aws:iam::{ACCOUNT}:user/tester", [policy], self._log)
 
 
 def _signature(call: Call, secret: str) -> str:
