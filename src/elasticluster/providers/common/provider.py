@@ -7,7 +7,7 @@ import logging
 import re
 import threading
 from abc import abstractmethod
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
@@ -464,10 +464,13 @@ class CommonCloudProvider(AbstractCloudProvider):
         self, requests: Sequence[InstanceRequest], find: Callable[[NodeSpec], object]
     ) -> list[InstanceRequest]:
         """Prepare requests for the preflight: require a flavor, and apply :meth:`_pin_image`."""
-        for spec in (request.spec for request in requests if request.names):
+        self._require_flavors(request.spec for request in requests if request.names)
+        return [replace(item, spec=self._pin_image(item.spec, item.tags.uuid, find)) for item in requests]
+
+    def _require_flavors(self, specs: Iterable[NodeSpec]) -> None:
+        for spec in specs:
             if not parse_string_list(spec.flavor):
                 raise FlavorError(f"`flavor={spec.flavor}` of '{spec.kind}' nodes names no flavor.")
-        return [replace(item, spec=self._pin_image(item.spec, item.tags.uuid, find)) for item in requests]
 
     def _find_images(self, request: InstanceRequest, find: Callable[[NodeSpec], R]) -> tuple[R, R]:
         """Return a node's base image and the image to boot it from.

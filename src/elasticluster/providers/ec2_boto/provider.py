@@ -194,8 +194,9 @@ class BotoCloudProvider(BatchCloudProvider):
             Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, resolved)
 
     def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
-        names = ["".join(parse_string_list(spec.flavor)[:1]) for spec in specs]
-        flavors = self._catalog.flavors([*filter(None, names)])
+        self._require_flavors(specs)
+        names = [parse_string_list(spec.flavor)[0] for spec in specs]
+        flavors = self._catalog.flavors(names)
         settings = (merge_settings(spec, self.config) for spec in specs)
         return measure_vcpus(
             self._cloud, zip((flavors.get(name, {}) for name in names), settings, strict=True)

@@ -150,6 +150,7 @@ class GoogleCloudProvider(BatchCloudProvider):
             Preflight(self._cloud, self._catalog, self.config, tell).check(cluster, pinned)
 
     def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
+        self._require_flavors(specs)
         return measure_nodes(self._catalog, self._catalog.region(), self.config, specs)
 
     def adopt(self, cluster: ClusterRecord) -> None:

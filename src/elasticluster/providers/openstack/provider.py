@@ -181,6 +181,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
             checks.check_server_groups(cluster, sorted(grouped_kinds))
 
     def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
+        self._require_flavors(specs)
         return measure_nodes(self._cloud, self._catalog, specs)
 
     def adopt(self, cluster: ClusterRecord) -> None:
