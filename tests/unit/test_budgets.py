@@ -22,6 +22,7 @@ DOCUMENTED_SIGNATURES = {
     "Cluster.__init__": 13,
     "Cluster.add_node": 8,
     "Cluster.add_nodes": 8,
+    "Cluster.exec": 9,
     "Cluster.resize": 7,
     "GoogleCloudProvider.__init__": 8,
     "Node.__init__": 14,
