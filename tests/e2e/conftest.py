@@ -1,5 +1,6 @@
 """Fixtures for isolated test users, with a check for leaked resources."""
 
+import time
 import uuid
 
 import docker
@@ -70,11 +71,21 @@ def _is_probe(path):
     return path.is_file() and len(path.name) == 8 and path.read_bytes() in (b"", b"blat")
 
 
+def _list_temporary_files(user):
+    """Wait briefly, because the socket directory of `ssh` is deleted only after the command has exited."""
+    deadline = time.monotonic() + 10
+    while True:
+        left = [str(path) for path in (user.home / "tmp").iterdir() if not _is_probe(path)]
+        if not left or time.monotonic() > deadline:
+            return left
+        time.sleep(0.2)
+
+
 def _clean_up(engine, user):
     """Delete a user's remaining Docker resources; return their names and any leaked temporary files."""
     owner = JsonRepository(str(user.home / ".elasticluster/storage")).owner
     ours = {"label": f"elasticluster.owner={owner}"}
-    left = [str(path) for path in (user.home / "tmp").iterdir() if not _is_probe(path)]
+    left = _list_temporary_files(user)
     for container in engine.containers.list(all=True, filters=ours):
         left.append(container.name)
         container.remove(force=True, v=True)
