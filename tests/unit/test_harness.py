@@ -132,7 +132,7 @@ def test_test_modules_and_conftests_are_never_imported() -> None:
 
 
 def test_test_directories_contain_no_support_modules() -> None:
-    support = {"clouds", "harness", "lifecycle", "simulation", "support"}
+    support = {"clouds", "harness", "lifecycle", "rehearsal", "simulation", "support"}
     for path in TESTS.rglob("*.py"):
         is_support = path.relative_to(TESTS).parts[0] in support
         assert is_support != path.name.startswith(("test_", "conftest")), path
