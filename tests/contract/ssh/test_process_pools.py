@@ -30,17 +30,18 @@ def cluster(server, tmp_path):
 
 @pytest.mark.parametrize("method", ["fork", "spawn"])
 def test_cluster_and_its_nodes_work_in_a_process_pool(cluster, method):
-    cluster.exec("true")
+    connection = cluster.exec("echo $SSH_CONNECTION").stdout
     with multiprocessing.get_context(method).Pool(1) as pool:
 
         def call(function, *arguments):
             return pool.map_async(function, arguments, chunksize=1).get(120)
 
-        assert [result.stdout for result in call(cluster.exec, "echo a", "echo b")] == ["a\n", "b\n"]
+        results = call(cluster.exec, *["echo $SSH_CONNECTION"] * 3)
+        assert len({result.stdout for result in results} - {connection}) == 1  # one login of its own
         assert call(methodcaller("connection_ip"), *cluster.get_all_nodes()) == ["127.0.0.1"]
         with pytest.raises(subprocess.CalledProcessError) as failure:
             call(cluster.exec, "echo broken >&2; exit 3")
         assert (failure.value.returncode, failure.value.stderr) == (3, "broken\n")
         with pytest.raises(NodeNotFound, match="Available nodes: frontend001"):
             call(cluster.get_node_by_name, "compute007")
-    cluster.exec("true")
+    assert cluster.exec("echo $SSH_CONNECTION").stdout == connection
