@@ -20,6 +20,7 @@ from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
 from elasticluster.providers.legacy_setup import GroupList
+from elasticluster.providers.registry import get_capabilities
 from elasticluster.setup import demand, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
 from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable
@@ -147,7 +148,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def check(self, cluster: ClusterRecord) -> None:
         if not self._settings.command:
             ansible_playbook()
-        check_setup(self._settings, cluster)
+        check_setup(self._settings, cluster, cloud_shares_home=lambda: _cloud_shares_home(cluster))
 
     def check_images(self, images: Mapping[str, Mapping[str, str]]) -> None:
         check_releases(self._settings, images)
@@ -166,7 +167,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def problems(self, cluster: ClusterRecord) -> list[str]:
         """Return the errors in the cluster's setup configuration."""
-        return find_problems(self._settings, cluster)
+        return find_problems(self._settings, cluster, cloud_shares_home=lambda: _cloud_shares_home(cluster))
 
     def make_secrets(self, cluster: ClusterRecord) -> Mapping[str, str]:
         required = {name for system in self._settings.systems for name in system.secrets}
@@ -276,3 +277,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         progress = ProgressEstimator([system.name for system in self._settings.systems], tell)
         causes = CauseTracker(self._settings, job.cluster, progress.listen)
         return causes.explain(configure_nodes(self._settings, job, causes.listen))
+
+
+def _cloud_shares_home(cluster: ClusterRecord) -> bool:
+    return bool(cluster.cloud.type) and get_capabilities(cluster.cloud).shares_home

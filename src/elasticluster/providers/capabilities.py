@@ -36,6 +36,7 @@ class Capabilities:
             run there too, and managing them needs no secret from the configuration.
         autoscaler_needs: what a template must supply for an autoscaler on the frontend, if anything.
         autoscaler_help: a sentence or two on how to supply it, for `init` and `config check`.
+        shares_home: whether ``node_vars`` reports a shared ``/home``, for checks that run without the cloud.
     """
 
     billed: bool | None = None
@@ -50,3 +51,4 @@ class Capabilities:
     autoscaler_help: str = ""
     secret_variables: tuple[str, ...] = ()
     credential_files: tuple[str, ...] = ()
+    shares_home: bool = False

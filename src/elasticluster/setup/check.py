@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 
 from elasticluster.engine.inspection.systems import BATCH
@@ -23,15 +23,20 @@ from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, System
 from elasticluster.setup.variables import convert_variables
 
 
-def find_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
+def find_problems(
+    settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool] = lambda: False
+) -> list[str]:
     try:
-        return _collect_problems(settings, cluster)
+        return _collect_problems(settings, cluster, cloud_shares_home=cloud_shares_home)
     except ConfigurationError as error:  # a role's meta/checks.py failed to load
         return [error.message]
 
 
-def _collect_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
+def _collect_problems(
+    settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
+) -> list[str]:
     results = [*_check_playbooks(settings), *_check_groups(settings, cluster), *_check_variables(settings)]
+    results += check_mount_points(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += find_account_problems(settings, cluster)
     results += find_port_problems(settings, cluster)
     if not any(node.requested for node in cluster.nodes):  # removing nodes ignores these options
@@ -39,9 +44,11 @@ def _collect_problems(settings: Settings, cluster: ClusterRecord) -> list[str]:
     return [message for message in results if message]
 
 
-def check_setup(settings: Settings, cluster: ClusterRecord) -> None:
+def check_setup(
+    settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool] = lambda: False
+) -> None:
     """Raise ConfigurationError if the cluster's setup configuration is invalid."""
-    problems = _collect_problems(settings, cluster)
+    problems = _collect_problems(settings, cluster, cloud_shares_home=cloud_shares_home)
     if not problems:
         return
     location = f"[setup/{cluster.setup.section}]" if cluster.setup.section else "The setup provider"
@@ -81,7 +88,6 @@ def _check_groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
     yield from _check_batch_conflicts(settings, kinds)
     yield from _check_kind_names(settings, kinds)
     yield from check_home_server(settings, cluster)
-    yield from check_mount_points(settings, cluster)
     for kind in cluster.elastic:
         if reason := next(_list_scaling_obstacles(settings, cluster, kind), ""):
             yield f"kind '{kind}' cannot be elastic, because {reason}: remove `{kind}_nodes_max`"

@@ -8,10 +8,11 @@ from __future__ import annotations
 import contextlib
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord, Json
+from elasticluster.setup.accounts import read_gids, read_users
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value
@@ -70,24 +71,34 @@ def is_home_on_nfs(variables: Mapping[str, Json], facts: Mapping[str, Json]) -> 
     return bool(variables.get("common_shared_home", facts.get("shared_home", "nfs")) == "nfs")
 
 
-def check_mount_points(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
-    """Reject mount points inside a home directory, which root cannot enter on an NFS client."""
+def check_mount_points(
+    settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
+) -> Iterator[str]:
+    """Reject mount points inside a user's or group's directory, which root cannot enter on an NFS client.
+
+    `cloud_shares_home` imports the cloud provider, so it is called only if there is such a mount point.
+    """
     server = cluster.node(find_home_server(settings, cluster))
     if settings.playbook or not server:
         return
+    owners = {*(spec.image_user for spec in cluster.specs), *cluster.former_users}
+    for variables in settings.kind_vars.values():
+        owners.update(read_users(variables), read_gids(variables))
+    homes = tuple(f"/home/{owner}/" for owner in owners)
     is_new = not any(node.requested for node in cluster.nodes)  # volumes cannot be moved later
-    points = []
+    rejected = []
     for kind in {spec.kind: None for spec in cluster.specs if spec.kind != server.kind}:
         variables = settings.kind_vars.get(kind, {})
-        if variables.get("common_shared_home") != "none":
-            points += [("common_mounts", point) for point in _list_mount_points(variables)]
-            points += [("volumes", volume.mount) for volume in cluster.volumes if is_new]
-    for key, point in dict.fromkeys(points):
-        if posixpath.dirname(posixpath.normpath(f"/{point.lstrip('/')}")).startswith("/home/"):
-            yield (
-                f"{key}: cannot mount '{point}' inside a shared home directory, which root cannot enter on "
-                "other nodes: choose a directory outside /home or directly below it, and link to that"
-            )
+        points = [("common_mounts", point) for point in _list_mount_points(variables)]
+        points += [("volumes", volume.mount) for volume in cluster.volumes if is_new]
+        inside = [item for item in points if posixpath.normpath(f"/{item[1].lstrip('/')}").startswith(homes)]
+        if inside and is_home_on_nfs(variables, {"shared_home": "volume"} if cloud_shares_home() else {}):
+            rejected += inside
+    for key, point in dict.fromkeys(rejected):
+        yield (
+            f"{key}: cannot mount '{point}' inside a shared home directory, which root cannot enter on "
+            "other nodes: choose a directory outside /home or directly below it, and link to that"
+        )
 
 
 def _list_mount_points(variables: Mapping[str, Json]) -> list[str]:

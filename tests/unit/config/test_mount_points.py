@@ -12,6 +12,9 @@ image_user=debian
 [setup/lab]
 frontend_groups=slurm_master
 compute_groups=slurm_worker
+global_var_common_users={{bob: 2002}}
+global_var_common_groups={{lab: {{gid: 3000}}}}
+{sharing}
 {setup}
 [cluster/lab]
 cloud=lab
@@ -28,8 +31,9 @@ compute_nodes_max=2
 
 @pytest.fixture
 def check(tmp_path):
-    def check(setup="", cluster=""):
-        (tmp_path / "config").write_text(CONFIG.format(setup=setup, cluster=cluster))
+    def check(setup="", cluster="", sharing="nfs"):
+        sharing = sharing and f"global_var_common_shared_home={sharing}"
+        (tmp_path / "config").write_text(CONFIG.format(setup=setup, cluster=cluster, sharing=sharing))
         creator = make_creator(tmp_path / "config", str(tmp_path / "storage"))
         return [problem.message for problem in creator.problems()]
 
@@ -58,8 +62,14 @@ def test_volume_inside_a_home_directory_is_rejected(check):
         mount("/home/archive/"),
         mount("/homes/a/b"),
         mount("/home/debian/archive", kind="frontend"),
-        mount("/home/debian/archive") + "\nglobal_var_common_shared_home=none",
+        mount("/home/projects/archive"),
+        mount("/home/bob"),
     ],
 )
 def test_mount_point_that_root_can_reach_is_accepted(check, setup):
     assert check(setup) == []
+
+
+@pytest.mark.parametrize("sharing", ["none", "volume", pytest.param("", id="as the provider does")])
+def test_mount_point_inside_a_home_directory_is_accepted_without_nfs(check, sharing):
+    assert check(mount("/home/debian/archive"), "volumes=a:10:/home/debian/a", sharing) == []

@@ -79,6 +79,7 @@ class DockerProvider(CommonCloudProvider):
     capabilities = Capabilities(
         billed=False,
         local_autoscaler=True,
+        shares_home=True,
         account_variables=(
             "DOCKER_HOST",
             "DOCKER_CONTEXT",
