@@ -136,7 +136,7 @@ _DECODERS = Decoders(
     exact=False,
     scalars={
         str: _decode_string,
-        Line: lambda value, where: flatten(str(_check_depth(value, where))),
+        Line: lambda value, where: "" if value is None else flatten(str(_check_depth(value, where))),
         Flag: lambda value, _where: bool(value),
         bytes: lambda value, where: check_type(str, value, where).encode(errors="replace"),
         int: lambda value, where: _check_size(check_type(int, value, where), where),

@@ -57,6 +57,10 @@ def test_text_becomes_one_printable_line(data, line):
     assert decode(Line, data) == line
 
 
+def test_null_is_an_empty_line():
+    assert decode(Line, "null") == ""
+
+
 @pytest.mark.parametrize(
     ("data", "problem"),
     [
