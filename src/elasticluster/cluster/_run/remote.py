@@ -72,6 +72,7 @@ class Remote:
         self.while_stuck: Callable[[], None] = lambda: None
         self._obstacle, self._is_stuck, self._has_given_up = "", False, False
         self._header = {"name": name, "scheduler": build_script_argv(found[1], isolated=False)}
+        Handle.of(cluster).runner.close()  # a login from before a setup would lack its groups and limits
 
     def require_shared_home(self) -> None:
         """Raise ConfigurationError if a worker could not see the run's directory."""
