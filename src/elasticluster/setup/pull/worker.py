@@ -194,7 +194,8 @@ class WorkerRun(Conversation):
         for subject, text in event["warnings"].items():
             if subject.partition(":")[0] == self.node:
                 self._shared.emit(Warned(f"{subject}: {text}"))
-        self.events.nodes, self.events.checks, self.events.ended = {self.node: cast("dict[str, int]", totals)}, checks, True
+        self.events.nodes = {self.node: cast("dict[str, int]", totals)}
+        self.events.checks, self.events.ended = checks, True
 
     def _handle_exit(self, event: _Exit) -> None:
         self._exit_reason = explain_exit(event["errors"].decode(), event["status"])
