@@ -189,6 +189,9 @@ class Pool:
                 self._entries.remove(entry)
                 break
         else:
+            if self._directory and not self._directory.sockets.is_dir():  # systems delete old temporary files
+                self._directory.close()
+                self._directory = None
             self._directory = self._directory or SocketDirectory()
             path = self._directory.sockets / f"{next(self._numbers):x}"
             entry = _Entry(self._create_master(target, path, gateway))

@@ -5,6 +5,7 @@ import multiprocessing
 import os
 import pickle
 import resource
+import shutil
 import signal
 import stat
 import subprocess
@@ -24,7 +25,7 @@ from elasticluster._util.remote import RemoteCommand
 from elasticluster.model import Layer
 from elasticluster.playbooks.limits.monitor import ACTIVE_FLAG
 from elasticluster.playbooks.nodelib import poll
-from elasticluster.ssh import master, pool
+from elasticluster.ssh import master, multiplexing, pool
 from elasticluster.ssh.errors import (
     CommandFailedError,
     ConnectionLostError,
@@ -307,3 +308,10 @@ def test_killed_program_leaves_no_process_or_socket_although_its_command_hangs(t
     assert (done.returncode, directory.name[:3]) == (-signal.SIGKILL, "ec-")
     traces = (directory, relay.split("'")[1])
     assert poll(lambda: not (directory.exists() or any(map(find_processes, traces))), 30)
+
+
+def test_idle_program_reconnects_after_the_system_has_cleaned_its_temporary_files(runner, target):
+    for node in (target, replace(target, name="compute002")):
+        multiplexing.terminate(path := get_socket(runner, node))  # as the idle timeout does
+    shutil.rmtree(path.parents[1])
+    assert runner.output(target, "echo again", 60) == "again\n"
