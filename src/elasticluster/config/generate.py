@@ -17,7 +17,7 @@ from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_M
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
 from elasticluster.model import ComponentRef, NodeSpec
 from elasticluster.providers import registry
-from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.providers.ansible_provider import SETUP_KEYS, AnsibleSetupProvider
 from elasticluster.providers.base import AbstractCloudProvider
 from elasticluster.providers.bundled import VENDORS
 from elasticluster.providers.common.discovery import Discovery
@@ -31,6 +31,7 @@ Sections = dict[str, dict[str, str]]
 _KINDS = ("frontend", "compute")
 _MIN_MEMORY_MB = 1900  # the usable part of 2 GB
 _LOGIN_KEYS = ("image_user", "image_user_sudo", "image_sudo")
+_SETUP_KEYS = {key.name for key in SETUP_KEYS}
 
 
 def find_discovery(vendor: str) -> tuple[str, type[Discovery]]:
@@ -215,7 +216,8 @@ class TemplateGenerator:
             return "cloud"
         if key in _LOGIN_KEYS or key.startswith("user_key_"):
             return "login"
-        return "setup" if is_variable(key) or key.endswith("_groups") else "cluster"
+        is_for_ansible = key in _SETUP_KEYS or key.startswith("ansible_")
+        return "setup" if is_for_ansible or is_variable(key) or key.endswith("_groups") else "cluster"
 
     def _reject_bare_variables(self, settings: Mapping[str, str]) -> None:
         for name in settings.keys() - self._cloud_keys.keys() - self._node_keys.keys():
