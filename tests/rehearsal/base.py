@@ -11,6 +11,7 @@ import fcntl
 import json
 import os
 import shutil
+import signal
 import subprocess
 import time
 from collections.abc import Callable, Iterator
@@ -61,6 +62,10 @@ class Rehearsal:
         self.client = Client(self.directory, self.cloud)
         self.progress = Progress()
 
+    @property
+    def is_continued(self) -> bool:
+        return len(self.progress.commits) > 1
+
     def perform(self) -> None:
         """Run the steps that have not passed. If all have, start again."""
         STATE.mkdir(parents=True, exist_ok=True)
@@ -68,7 +73,7 @@ class Rehearsal:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             self._load()
             try:
-                with self.cloud, self.provide_services():
+                with _interrupt_on_sigterm(), self.cloud, self.provide_services():
                     self.cloud.set(vcpu_limit=NEW_ACCOUNT_VCPUS, user_policy=_read_documented_policy())
                     self._run_step("install", self.client.install)  # always, so that a fix takes effect
                     for step in self.steps:
@@ -83,11 +88,11 @@ class Rehearsal:
         """Run whatever else the steps need."""
         yield
 
-    def wait_for(self, condition: Callable[[], object]) -> None:
+    def wait_for(self, condition: Callable[[], object], interval: float = 5) -> None:
         deadline = time.monotonic() + _PATIENCE
         while not condition():
             assert time.monotonic() < deadline, f"Timed out. See the logs in {self.directory}."
-            time.sleep(5)
+            time.sleep(interval)
 
     def assert_account_is_empty(self) -> None:
         self.cloud.set(user_policy=None)  # the user may not list everything
@@ -141,6 +146,16 @@ class Rehearsal:
 def format_settings(**settings: object) -> list[str]:
     """Return the options of ``init`` that add these settings and :data:`TIMEOUTS`."""
     return [f"--set={key}={value}" for key, value in (TIMEOUTS | settings).items()]
+
+
+@contextlib.contextmanager
+def _interrupt_on_sigterm() -> Iterator[None]:
+    """Let `kill` shut the machines down, because a run in the background ignores SIGINT."""
+    before = signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGTERM, before)
 
 
 def _read_documented_policy() -> Any:

@@ -64,12 +64,13 @@ class ReadmeRehearsal(Rehearsal):
         self.wait_for(lambda: self.cloud.list_charges()[1:])
 
     def scale_down(self) -> None:
+        if self.is_continued:  # the autoscaler may have to launch another worker
+            self._wait_for_output("squeue --noheader && echo empty", "empty\n")
         self.wait_for(lambda: len(self.cloud.machines()) == 1)
         calls = [line.split()[2:] for line in (self.cloud.directory / "api.log").read_text().splitlines()]
         frontend = self.cloud.machines()[0]["private_ip"]
         assert [frontend, "RunInstances", "ok"] in calls
         assert [frontend, "TerminateInstances", "ok"] in calls
-        self._wait_for_scheduler()
         self.client.run("logs", CLUSTER)
         self._assert_job_output()
 
@@ -128,8 +129,11 @@ class ReadmeRehearsal(Rehearsal):
 
     def _wait_for_scheduler(self) -> None:
         """A continued rehearsal has just booted its machines."""
-        if len(self.progress.commits) > 1:
-            self.wait_for(lambda: "is UP" in self._ssh("scontrol ping", expect=None) or time.sleep(30))
+        if self.is_continued:
+            self._wait_for_output("scontrol ping >/dev/null && echo up", "up\n")
+
+    def _wait_for_output(self, command: str, output: str) -> None:
+        self.wait_for(lambda: self._ssh(command, expect=None) == output, interval=60)
 
     def _read_state(self) -> str:
         with self.cloud.as_client():

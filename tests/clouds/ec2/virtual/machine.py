@@ -18,7 +18,13 @@ SHUTDOWN_SECONDS = 300
 """How long a machine may take to react to its power button."""
 
 _CONSOLE_BYTES = 64 * 1024  # API Reference, GetConsoleOutput
-_FOR_SPEED = "quiet mitigations=off norandmaps init_on_alloc=0 cryptomgr.notests"
+_KERNEL_OPTIONS = (
+    *(f"root=LABEL={ROOT_LABEL}", "ro", "console=ttyS0", "quiet", "systemd.show_status=yes"),
+    # An emulated processor is slow, especially on a busy host.
+    *("mitigations=off", "norandmaps", "init_on_alloc=0", "cryptomgr.notests", "nowatchdog"),
+    *("systemd.condition_needs_update=no", "systemd.service_watchdogs=no", "systemd.mask=apparmor.service"),
+    *("systemd.default_timeout_start_sec=1800", "systemd.default_device_timeout_sec=1800"),
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,14 +64,20 @@ class Machine:
         if (home / "console").exists():
             (home / "console").rename(home / f"console.{len([*home.glob('console.*')]) + 1}")
         identity = f"ec2{name[2:7]}-0000-4000-8000-{name[7:]}"  # by which cloud-init recognizes EC2
-        kernel_options = f"root=LABEL={ROOT_LABEL} ro console=ttyS0 systemd.show_status=yes {_FOR_SPEED}"
         command = [
             *("qemu-system-x86_64", "-name", f"elasticluster-{name}", "-machine", "q35", "-nodefaults"),
-            *("-accel", "tcg,thread=multi,tb-size=512", "-cpu", "Nehalem", "-m", str(hardware.memory)),
+            *("-accel", "tcg,thread=single,tb-size=512", "-cpu", "Nehalem", "-m", str(hardware.memory)),
             *("-smp", f"sockets=1,cores={hardware.cores},threads={hardware.threads}"),
             *("-uuid", identity, "-rtc", f"base={date:%Y-%m-%dT%H:%M:%S}"),
             *("-smbios", f"type=1,manufacturer=Amazon EC2,product={hardware.flavor},serial={identity}"),
-            *("-kernel", f"{image}/kernel", "-initrd", f"{image}/initrd", "-append", kernel_options),
+            *(
+                "-kernel",
+                f"{image}/kernel",
+                "-initrd",
+                f"{image}/initrd",
+                "-append",
+                " ".join(_KERNEL_OPTIONS),
+            ),
             *self._provide_disks(image, hardware),
             *("-netdev", f"tap,id=vpc,ifname={tap},script=no,downscript=no"),
             *("-device", f"virtio-net-pci,netdev=vpc,mac={get_mac(hardware.private_ip)}"),

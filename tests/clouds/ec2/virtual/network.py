@@ -9,6 +9,7 @@ import contextlib
 import ctypes
 import hashlib
 import os
+import socket
 import subprocess
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -102,7 +103,10 @@ class Network:
         """Reserve an address for its MAC address, and return the name of a tap device on the bridge."""
         (self._leases / private_ip).write_text(f"{get_mac(private_ip)},{private_ip},infinite\n")
         tap = f"tap{IPv4Address(private_ip).packed.hex()}"
-        _configure(self.cloud, f"tuntap add {tap} mode tap", f"link set {tap} master {_BRIDGE} up")
+        with enter(self.cloud):
+            exists = any(name == tap for _, name in socket.if_nameindex())
+        if not exists:
+            _configure(self.cloud, f"tuntap add {tap} mode tap", f"link set {tap} master {_BRIDGE} up")
         return tap
 
     def admit(self, openings: Iterable[Opening]) -> None:
