@@ -3,6 +3,7 @@
 What still differs from EC2:
 
 - The image boots without a boot loader, and has endpoints and package mirrors that lead to this cloud.
+- For speed, it loads no AppArmor profiles and indexes no manual pages. systemd's timeouts are longer.
 - Only the root volume and the instance store exist. A service in the image gives them EC2's model names.
 - Security groups filter only traffic to public addresses, and the metadata service ignores the hop limit.
 - The network card is virtio instead of ENA, and there is no IPv6.
