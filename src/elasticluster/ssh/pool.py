@@ -98,6 +98,8 @@ class Pool:
                         self._lower_capacity(entry)
                     elif is_new:
                         break
+                    else:
+                        self._retire_all(target)  # idling or a reboot has probably ended the others too
                 else:
                     yield channel
                     return
@@ -121,6 +123,11 @@ class Pool:
         # The session of a command that is still running would count against the limit, and prevent idling.
         entry.retired |= channel.status is None
         channel.close()
+
+    def _retire_all(self, target: SshTarget) -> None:
+        with self._lock:
+            for entry in self._entries:
+                entry.retired |= not entry.users and entry.master.target == target
 
     def _lower_capacity(self, entry: _Entry) -> None:
         with self._lock:

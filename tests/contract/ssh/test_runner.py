@@ -315,3 +315,12 @@ def test_idle_program_reconnects_after_the_system_has_cleaned_its_temporary_file
         multiplexing.terminate(path := get_socket(runner, node))  # as the idle timeout does
     shutil.rmtree(path.parents[1])
     assert runner.output(target, "echo again", 60) == "again\n"
+
+
+def test_command_succeeds_after_the_many_connections_of_a_burst_have_closed(runner, target, monkeypatch):
+    monkeypatch.setattr(pool, "_MAX_SESSIONS", 1)
+    monkeypatch.setattr(pool, "_ATTEMPTS", 2)
+    with contextlib.ExitStack() as stack:
+        for _ in range(3):
+            multiplexing.terminate(stack.enter_context(runner.connect(target)).path)
+    assert runner.output(target, "echo again", 60) == "again\n"
