@@ -168,6 +168,8 @@ def test_idle_limit_is_shortened_only_after_the_run_finishes(managed, changes, j
     assert bool(commands) == finished
 
 
-@pytest.mark.parametrize("text", ["", "[]", '{"pid": 1}', json.dumps(asdict(RoundReport()) | {"pid": "1"})])
+@pytest.mark.parametrize(
+    "text", ["", "[]", '{"pid": 1}', json.dumps(asdict(RoundReport.initial()) | {"pid": "1"})]
+)
 def test_malformed_autoscaler_report_is_parsed_as_none(text):
     assert RoundReport.parse(text) is None

@@ -54,7 +54,7 @@ class Frontends:
         patch.setattr(frontend, "send", self._run_installer)
         for module in (install, maintenance):
             patch.setattr(module, "bundle_software", lambda _cloud: Bundle({}))
-        patch.setattr(control.FrontendService, "read_report", lambda _service: RoundReport())
+        patch.setattr(control.FrontendService, "read_report", lambda _service: RoundReport.initial())
         for module in (inputs, install):  # they reject a third-party cloud provider
             patch.setattr(module, "find_problems", lambda _record: [])
 

@@ -71,7 +71,9 @@ class FrontendService:
         if pid in ("", "0"):
             return None
         report = RoundReport.parse(text)
-        return report if report and str(report.pid) == pid else RoundReport()  # a killed process left it
+        return (
+            report if report and str(report.pid) == pid else RoundReport.initial()
+        )  # a killed process left it
 
     def trigger_round(self) -> None:
         self._run("systemctl", "kill", "--kill-who=main", "--signal=USR1", layout.UNIT)

@@ -26,13 +26,18 @@ class RoundReport:
         failures: how many rounds in a row have failed. A locked cluster does not count.
     """
 
-    pid: int = 0
-    started: int = 0
-    finished: int = 0
-    summary: _Lines = ""
-    error: _Lines = ""
-    exit_code: int = 0
-    failures: int = 0
+    pid: int
+    started: int
+    finished: int
+    summary: _Lines
+    error: _Lines
+    exit_code: int
+    failures: int
+
+    @classmethod
+    def initial(cls, pid: int = 0) -> Self:
+        """Return the report before the first round. The fields have no defaults, so a file must have all."""
+        return cls(pid=pid, started=0, finished=0, summary="", error="", exit_code=0, failures=0)
 
     @classmethod
     def parse(cls, text: str) -> Self | None:

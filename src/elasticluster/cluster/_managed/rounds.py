@@ -41,7 +41,7 @@ class ManagedLoop(Autoscaler):
     def __init__(self, cluster: Cluster, reload: Callable[[], Cluster] | None = None) -> None:
         super().__init__(cluster, reload)
         cluster.listener = log_event
-        self._progress = RoundReport(pid=os.getpid())
+        self._progress = RoundReport.initial(pid=os.getpid())
         self._requested = False
         self._retry_delay: float | None = None
         self._round: Round | None = None

@@ -43,7 +43,7 @@ def test_local_autoscaler_is_recognized_regardless_of_the_host_name(
     argv = [sys.executable, "-c", HOLDER, tmp_path, name_autoscaler_lock(cluster.record), json.dumps(holder)]
     with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout.readline()
-        locate_report(Handle.of(cluster)).write_text(json.dumps(asdict(RoundReport(pid=process.pid))))
+        locate_report(Handle.of(cluster)).write_text(json.dumps(asdict(RoundReport.initial(pid=process.pid))))
         if renamed:
             monkeypatch.setattr(os, "uname", lambda: SimpleNamespace(nodename="laptop.cafe"))
         assert bool(LocalService(Handle.of(cluster)).read_report()) is is_ours
@@ -60,7 +60,9 @@ def test_autoscaler_of_an_earlier_release_is_replaced_before_the_record_is_upgra
         argv = [sys.executable, "-c", HOLDER, world.storage(), name_autoscaler_lock(record), "{}"]
         with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
             assert process.stdout.readline()
-            locate_report(Handle.of(cluster)).write_text(json.dumps(asdict(RoundReport(pid=process.pid))))
+            locate_report(Handle.of(cluster)).write_text(
+                json.dumps(asdict(RoundReport.initial(pid=process.pid)))
+            )
             try:
                 assert "Restarted the autoscaler" in world.ok("pause a --yes")
                 assert process.wait() == -signal.SIGTERM
