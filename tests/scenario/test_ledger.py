@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
+from tests.simulation.shortcuts import make_calls_in_order
 from tests.simulation.world import KILLED, create_world
 
 from elasticluster.cluster._mirror.session import Session
@@ -106,7 +107,8 @@ class Site(Managed):
 
 
 @pytest.fixture
-def site(tmp_path):
+def site(tmp_path, monkeypatch):
+    make_calls_in_order(monkeypatch)
     with create_world("fake", tmp_path) as world:
         yield Site(world)
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.nodes import Nodes
+from tests.simulation.shortcuts import make_calls_in_order
 from tests.simulation.world import create_world
 
 from elasticluster.cluster import Cluster
@@ -73,7 +74,9 @@ def normalize(record):
 
 
 @pytest.fixture
-def compare(tmp_path):
+def compare(tmp_path, monkeypatch):
+    make_calls_in_order(monkeypatch)
+
     def compare(prepare, command, program):
         expected = observe(tmp_path / "command", prepare, command)
         assert vars(observe(tmp_path / "program", prepare, program)) == vars(expected)

@@ -46,13 +46,18 @@ def _cache(function):
     return functools.lru_cache(maxsize=2048)(function)
 
 
+def make_calls_in_order(patch):
+    """Replace parallel calls, whose order would decide, for example, which node gets which instance ID."""
+    patch.setattr(pool, "ThreadPoolExecutor", _InlineExecutor)
+
+
 def apply_shortcuts(patch):
     for owner, name in _PURE:
         patch.setattr(owner, name, _cache(getattr(owner, name)))
     collect = _cache(remote._collect_modules)
     patch.setattr(remote, "_collect_modules", lambda names: collect(tuple(names)))
     patch.setattr(snapshot, "SUFFIXES", {"json": ".json"})  # no sequence stores another format
-    patch.setattr(pool, "ThreadPoolExecutor", _InlineExecutor)
+    make_calls_in_order(patch)
     sleep, decode, records = SystemClock.sleep, DiskStore._decode, {}
 
     def decode_once(store, name, snapshot, journal):
