@@ -87,6 +87,7 @@ def snippet(cluster: Cluster) -> str:
 def _gather_facts(cluster: Cluster, node: Node) -> Facts:
     from elasticluster._util.remote import RemoteCommand
     from elasticluster.cli.gc3pie_facts import FACTS_SCRIPT, read_facts
+    from elasticluster.model import NodeState
     from elasticluster.ssh.errors import RemoteError, UnreachableError
     from elasticluster.ssh.runner import Runner
 
@@ -96,7 +97,7 @@ def _gather_facts(cluster: Cluster, node: Node) -> Facts:
     )
     if not node.record.host_keys:  # version 1.x did not store them
         cluster.update()
-    if not node.preferred_ip:
+    if not node.preferred_ip or node.record.state is NodeState.PAUSED:
         raise unreachable
     # Keep the login environment, which GC3Pie also uses to find the scheduler.
     command = RemoteCommand(["/bin/sh", "-c", FACTS_SCRIPT])
