@@ -68,11 +68,12 @@ class Stop(Command):
             return 0
         say("\n".join(impact))
         count = len(cluster.get_all_nodes())
+        nodes = "its node and all its" if count == 1 else f"its {count} nodes and all their"
         releases = cluster.record.uses_existing_hosts
         self.confirm(
             f"Do you want to stop cluster `{cluster.name}`?"
             if releases
-            else f"Do you want to destroy cluster `{cluster.name}` with its {count} nodes and all their data?"
+            else f"Do you want to destroy cluster `{cluster.name}` with {nodes} data?"
         )
         self._started = True
         with self.show_progress() as cluster.listener:

@@ -118,7 +118,7 @@ def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
 def _describe_triggers(cluster: ClusterRecord) -> str:
     limits = cluster.limits
     deadlines = [
-        *(["when the cluster's lifetime ends"] if limits.lifetime or cluster.timers.expires else []),
+        *(["when its lifetime ends"] if limits.lifetime or cluster.timers.expires else []),
         *(["when the budget is spent"] if limits.budget else []),
     ]
     idle = (
