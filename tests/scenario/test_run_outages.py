@@ -70,7 +70,7 @@ def test_stuck_request_is_reported_once_and_awaited_while_the_cluster_scales(wor
 
     def step():
         agents.append(count_agents())
-        if agents[-2:] == [1, 1]:
+        if agents[-2:] == [1, 1] and job.is_fifo():
             with job.open("w") as pipe:
                 pipe.write(Path("job.saved").read_text())
                 Path("job.saved").replace(job)

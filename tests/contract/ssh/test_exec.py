@@ -11,6 +11,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from tests.support.fork_server import run_cli
@@ -18,6 +19,7 @@ from tests.support.ports import free_port
 from tests.support.processes import read_state
 
 from elasticluster import Cluster, JsonRepository
+from elasticluster.cluster._run.remote import Remote
 from elasticluster.exceptions import ClusterError, ClusterNotFound, NodeNotFound, ReadinessError, UsageError
 from elasticluster.model import NodeState
 from elasticluster.playbooks.nodelib import poll
@@ -317,3 +319,13 @@ def test_list_of_one_file_is_renamed_unless_the_destination_ends_in_a_slash(clus
     cluster.upload([tmp_path / "a.csv"], f"{tmp_path}/remote/")
     cluster.download([tmp_path / "remote/a.csv"], tmp_path / "b.csv")
     assert (tmp_path / "b.csv").is_file()
+
+
+def test_run_does_not_use_a_login_from_before_it(server, tmp_path, monkeypatch):
+    cluster = connect(server, tmp_path)
+    provider = SimpleNamespace(find_job_script=lambda _record: ("frontend001", Path(__file__)))
+    monkeypatch.setattr(Cluster, "setup_provider", provider)
+    cluster.exec("true")
+    before = server.logins
+    assert Remote(cluster, "example").call("hash", files=[]) == {"digests": []}
+    assert server.logins == before + 1

@@ -33,7 +33,8 @@ def test_script_ignores_the_login_environment(tmp_path, shell):
 def test_custom_role_script_keeps_the_login_environment(tmp_path):
     def run_remote(_node, command):
         environment = os.environ | {"SQUEUE_FORMAT": "%i"}
-        return subprocess.check_output(["sh", "-c", f"echo Hi; {command}"], env=environment, text=True)
+        line = f"echo Hi; {command.encode()}"
+        return extract_output(subprocess.check_output(["sh", "-c", line], env=environment, text=True))
 
     (tmp_path / "probe.py").write_text(SCRIPT)
     assert json.loads(run_script(run_remote, "n", tmp_path / "probe.py", 1)) == {
