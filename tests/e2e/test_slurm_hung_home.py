@@ -44,7 +44,7 @@ systemd-run --unit=fuse-runs bindfs -f /srv/home/debian/elasticluster-runs /home
 until mountpoint /home/debian/elasticluster-runs; do sleep 0.1; done
 """
 JOB = "#!/bin/sh\necho once >>~/count\nuntil [ -e ~/finish ]; do sleep 1; done\necho data >result\nexit 7\n"
-COUNT_AGENTS = "pgrep -fc '^python3 -I -c import base64.*[^\"]$' -u debian"
+COUNT_AGENTS = "pgrep --count --full --older 20 --euid debian '^python3 -I -c'"  # other queries are brief
 
 
 def test_run_reports_a_hung_home_keeps_scaling_and_continues(engine, user, tmp_path):
@@ -77,6 +77,7 @@ def test_run_reports_a_hung_home_keeps_scaling_and_continues(engine, user, tmp_p
         wait_for_message("has not responded")
         user.ssh("sbatch --exclusive --output=/dev/null --wrap 'touch second'", "test")
         on_frontend("until [ -e /srv/home/debian/second ]; do sleep 1; done")
+        wait_for_message("Added compute002")
         assert on_frontend(COUNT_AGENTS) == "1\n"
         on_frontend("systemctl kill --signal=CONT fuse-runs")
         wait_for_message("is responding again")

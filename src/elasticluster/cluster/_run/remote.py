@@ -15,7 +15,6 @@ from typing import IO, TypeAlias, TypeVar
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, ReplyError, decode_reply, flatten, reject_reply
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.replies import REPLIES
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.wait import SystemClock
@@ -72,7 +71,9 @@ class Remote:
         self.while_stuck: Callable[[], None] = lambda: None
         self._obstacle, self._is_stuck, self._has_given_up = "", False, False
         self._header = {"name": name, "scheduler": build_script_argv(found[1], isolated=False)}
-        Handle.of(cluster).runner.close()  # a login from before a setup would lack its groups and limits
+        # Its own connection: one from before a setup would lack the user's groups and limits, and scaling
+        # closes the cluster's, after which a hung /home would block the next login.
+        self._runner = Runner()
 
     def require_shared_home(self) -> None:
         """Raise ConfigurationError if a worker could not see the run's directory."""
@@ -194,7 +195,7 @@ class Remote:
         node = self.cluster.get_node_by_name(self.master)
         if not node.preferred_ip:
             raise DisconnectedError(f"Node {self.master} has no address")
-        return Handle.of(self.cluster).runner, node.ssh_target()
+        return self._runner, node.ssh_target()
 
     def _require_running(self) -> None:
         cluster = self.cluster
