@@ -38,7 +38,9 @@ def slurm(tmp_path):
 
 
 def count_new_workers(slurm):
-    demand = _Script(FILES / "demand.py", "frontend001", ["compute"], []).query(lambda *_: json.dumps(slurm.query("demand.py")))
+    demand = _Script(FILES / "demand.py", "frontend001", ["compute"], []).query(
+        lambda *_: json.dumps(slurm.query("demand.py"))
+    )
     packer = Packer([], [Pool(kind="compute", size=demand.kinds["compute"], maximum=99, headroom=99)], {})
     for job in demand.jobs:
         packer.place(job)
