@@ -12,7 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, Self
+from typing import Any, Literal, Self, overload
 
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
@@ -703,6 +703,36 @@ class Cluster(DictAccessMixin):
             warnings.warn(warning, _with.ClusterKeptWarning, stacklevel=2)
 
     # Commands, files and jobs
+
+    @overload
+    def exec(
+        self,
+        command: str | Sequence[StrPath | float],
+        *,
+        input: str | bytes | None = ...,
+        timeout: float | None = ...,
+        check: bool = ...,
+        node: str | None = ...,
+        cwd: StrPath | None = ...,
+        text: Literal[True] = ...,
+        errors: str = ...,
+        capture_output: bool = ...,
+    ) -> subprocess.CompletedProcess[str]: ...
+
+    @overload
+    def exec(
+        self,
+        command: str | Sequence[StrPath | float],
+        *,
+        input: str | bytes | None = ...,
+        timeout: float | None = ...,
+        check: bool = ...,
+        node: str | None = ...,
+        cwd: StrPath | None = ...,
+        text: bool,
+        errors: str = ...,
+        capture_output: bool = ...,
+    ) -> subprocess.CompletedProcess[Any]: ...
 
     def exec(
         self,
