@@ -63,7 +63,7 @@ def test_uid_mismatch_is_detected_in_pull_mode(tmp_path, settings, job):
     done = play(
         tmp_path,
         json.loads(zlib.decompress(payloads.get_kind_data("compute", "compute001")))["variables"],
-        vars={"common_system": {"login_uid": 1003}},
+        vars={"common_system": {"login_uid": 1003}, "common_mount_points": []},
         vars_files=[str(PLAYBOOKS / "roles/common/defaults/main.yml")],
         tasks=[
             step("Determine whether the node mounts /home"),

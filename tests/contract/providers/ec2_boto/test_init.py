@@ -117,7 +117,8 @@ def test_status_and_stop_report_expired_credentials(init, ec2, monkeypatch, caps
 
 def test_older_debian_image_is_chosen_if_the_software_requires_it(init, ec2):
     log_in_to_aws(init.home, ec2)
-    assert_mentions(init.fail(2, "aws", "--system=ganglia"), "--image", "ganglia")
+    arm = "--flavor=t4g.small"  # for which the test cloud has only Debian 13
+    assert_mentions(init.fail(2, "aws", "--system=ganglia", arm), "--image", "ganglia")
     ec2.client().copy_image(
         SourceImageId=DEBIAN, SourceRegion=ec2.region, Name="debian-12-amd64-20260810-2201"
     )
