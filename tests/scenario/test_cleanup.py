@@ -11,7 +11,7 @@ from unittest.mock import Mock
 
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
-from tests.simulation.world import create_world
+from tests.simulation.world import KILLED, Killed, create_world
 from tests.support.fakes import FakeNetwork
 from tests.support.flushes import PENDING, add_bucket
 from tests.support.local_runner import locate_local_agent
@@ -21,6 +21,7 @@ from elasticluster import ClusterKeptWarning
 from elasticluster.cluster import Autoscaler, _access
 from elasticluster.cluster._run import run as run_module
 from elasticluster.cluster._run import state as run_state
+from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.limits.ports import PowerOffEffect
@@ -467,6 +468,16 @@ def test_worker_with_files_in_scratch_space_is_kept_until_a_detached_run_has_fin
     assert world.run(attach).code == 7  # no job ran there after all
     scaler.autoscaler.run_once()
     assert not list_workers(world)
+
+
+def test_worker_with_results_in_scratch_space_is_kept_if_run_is_killed_during_its_cleanup(world, scratch):
+    scaler = Scaler(world)
+    set_scheduler(world, jobs=[IN_SCRATCH])
+    world._patch.setattr(Autoscaler, "step", lambda _: True)
+    world._patch.setattr(Cleanup, "finish", Mock(side_effect=Killed))
+    assert world.run("run --on a job.sh").code == KILLED
+    with pytest.raises(ClusterError, match="compute001 was kept"):
+        scaler.autoscaler.run_once()
 
 
 # after the check

@@ -144,7 +144,8 @@ def select_kept(
         dead: the nodes to keep only if they answer, or a broken node could never be removed.
         discard: keep none.
     """
-    has_run = any(run.phase == "job" for run in operation.cluster.runs)
+    runs = operation.cluster.runs  # in phase `clean`, a warning may be about files that were not fetched
+    has_run = any(run.phase == "job" or (run.phase == "clean" and run.warnings) for run in runs)
     paths = list_run_patterns(operation.cluster) if has_run else []
     findings = check_nodes(operation, names, listing, wait=wait, paths=paths)
     kept = {name: unsaved for name, unsaved in findings.items() if unsaved.confirmed or name not in dead}
