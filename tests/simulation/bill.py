@@ -16,6 +16,7 @@ class _Charge:
     hourly: float
     start: float
     end: float | None = None
+    is_lost: bool = False
 
 
 class Bill:
@@ -28,10 +29,10 @@ class Bill:
     def start(self, cluster, instance, hourly):
         self._charges.append(_Charge(cluster, instance, hourly, self._now()))
 
-    def stop(self, instance, *, at_limit=False):
+    def stop(self, instance, *, at_limit=False, is_lost=False):
         for charge in self._charges:
             if charge.instance == instance and charge.end is None:
-                charge.end = self._now()
+                charge.end, charge.is_lost = self._now(), is_lost
                 self._tolerance[charge.cluster] += at_limit * charge.hourly * SHUTDOWN / HOUR
 
     def obscure(self, cluster):
@@ -64,9 +65,10 @@ class Bill:
             f"a budget is exceeded: billed {billed:.2f} of {budget}"
         )
 
-    def check_exhausted(self, cluster, budget):
-        """Check the claim of a command or timer that a budget is used up."""
-        billed = self.total(cluster)
+    def check_exhausted(self, cluster, budget, *, by_timer=False):
+        """Check the claim that a budget is used up. A node's timer cannot see that another node was lost."""
+        lost = (item for item in self._charges if by_timer and item.cluster == cluster and item.is_lost)
+        billed = self.total(cluster) + sum(item.hourly * (self._now() - item.end) / HOUR for item in lost)
         assert cluster in self._obscured or billed >= budget - self._tolerance[cluster] - MARGIN, (
             f"time that was not billed is charged to the budget: billed {billed:.2f} of {budget}"
         )

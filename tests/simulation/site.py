@@ -156,7 +156,7 @@ class Site:
             self.abandoned_jobs.discard(key)
             return
         at_limit = bool(cause & {USER_LIMIT, DEFAULT_LIMIT})
-        self.bill.stop(key, at_limit=at_limit)
+        self.bill.stop(key, at_limit=at_limit, is_lost=ACCIDENT in cause)
         is_reported = state is STOPPED and (self.reports_stops or (at_limit and self.keeps_consoles))
         if (at_limit or ACCIDENT in cause) and not is_reported:
             self.bill.obscure(before.tags.uuid)
@@ -222,7 +222,7 @@ class Site:
         tags = self.cloud.machines[key].tags
         is_default = reason == "idle" and tags.template not in self.idle_limits
         if reason == "budget":
-            self.bill.check_exhausted(tags.uuid, min(self.budgets[tags.template]))
+            self.bill.check_exhausted(tags.uuid, min(self.budgets[tags.template]), by_timer=True)
         self.set_state(key, STOPPED, {DEFAULT_LIMIT if is_default else USER_LIMIT})
         self.nodes.jobs.discard(key)
         self._power_off_times[key] = f"{self.now:.0f}"
