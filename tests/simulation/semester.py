@@ -202,8 +202,14 @@ class Semester(Sequence):
     # The autoscaler
 
     def find_frontend(self, name):
-        """Return the instance on which a cluster's managed autoscaler is running, if there is one."""
-        return next(filter(self.frontends.can_scale, self.site.list_running(name, "frontend")), None)
+        """Return the instance on which a cluster's managed autoscaler is running, if there is one.
+
+        Schedulers are simulated by name, so an orphan stops scaling once another cluster has its name.
+        """
+        record, machines = self.state.records.get(name), self.site.cloud.machines
+        keys = self.site.list_running(name, "frontend")
+        ours = (key for key in keys if not record or machines[key].tags.uuid == record.uuid)
+        return next(filter(self.frontends.can_scale, ours), None)
 
     def run_round(self, name, crash=None):
         if frontend := self.find_frontend(name):
