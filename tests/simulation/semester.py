@@ -146,6 +146,8 @@ class Semester(Sequence):
         ):
             for instance in (*step.before.instances.values(), *step.after.instances.values()):
                 site.bill.obscure(instance.tags.uuid)
+            for name in step.after.records.keys() - step.before.records.keys():  # its request may be lost
+                site.bill.obscure(step.after.records[name].uuid)
         assert not site.violations, site.violations[0]
         site.data.check(step.result.output if prints and not is_killed else None)
         if record and not {"run", "with"} & {*words}:
