@@ -138,7 +138,7 @@ SAMPLES = {
     ),
     "lock": (session._REPLIES["lock"], {"holder": "process 1", "autoscaler": True}),
     "events": (session._REPLIES["events"], {"events": "{}", "position": [1, 2, 3], "unwritable": ""}),
-    "report": (RoundReport, {"pid": 1, "started": 2, "exit_code": 0}),
+    "report": (RoundReport, asdict(RoundReport.initial(pid=1))),
     "host": (
         Facts,
         {
