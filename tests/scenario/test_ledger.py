@@ -501,3 +501,34 @@ def test_failed_resume_is_not_taken_for_the_time_at_which_a_limit_stopped_the_wo
     site.wait(1)
     usage = site.usage()
     assert (usage["cost_accuracy"], usage["cost"] <= site.bill + 0.1) == ("at least", True)
+
+
+@pytest.mark.parametrize("noticed", [True, False])
+def test_second_power_off_of_the_frontend_is_not_taken_for_that_of_the_workers(site, noticed):
+    site.start(lifetime="8h", compute_nodes=2)
+    site.wait(8)
+    site.reach_limit("lifetime")
+    site.wait(10)
+    if noticed:
+        site.run("status a")
+    site.cloud.set_state(site.frontend, RUNNING)
+    site.wait(0.5)
+    site.reach_limit("lifetime")
+    site.wait(1)
+    usage = site.usage()
+    assert usage["cost_accuracy"] == "at most" or usage["cost"] < site.bill + 0.1
+    assert not noticed or usage["cost"] == pytest.approx(site.bill, abs=0.1)
+
+
+def test_guess_from_an_outdated_mirror_is_not_remembered(site):
+    site.start(lifetime="8h", compute_nodes=1)
+    site.share()
+    worker = site.mirror.node("compute001")
+    site.tamper(lambda record: record.with_nodes(replace(worker, state=NodeState.PAUSED)))  # a killed `pause`
+    site.cloud.set_state(worker.instance_id, STOPPED)
+    site.wait(8)
+    site.reach_limit("lifetime")
+    site.wait(1)
+    site.run("status a", computer="desktop")
+    site.ok("resume a", computer="desktop")
+    site.check("at most", 16, computer="desktop")

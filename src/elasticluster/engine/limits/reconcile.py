@@ -20,7 +20,7 @@ from elasticluster.engine.limits.ledger import (
     start_counting,
 )
 from elasticluster.engine.limits.power_off import SHUTDOWN_SECONDS, PowerOff, explain_power_off, log_power_off
-from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings
+from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings, Span
 from elasticluster.engine.limits.uptime import get_uptime, mark_settled
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import find_instance_ids
@@ -195,29 +195,45 @@ class _Reconciler:
         return restart_meters(close_meters(cluster, ends, assumed), cluster, restarts)
 
     @cached_property
-    def _power_off(self) -> PowerOff:
-        """Ask the coordinator's instance or, if that is gone, any other that has stopped."""
+    def _witness(self) -> Instance | None:
+        """The coordinator's instance or, if that is gone, any other that has stopped."""
         cluster = self._counted
         stopped = (node.name for node in cluster.nodes if self._is_in(node.name, InstanceState.STOPPED))
-        coordinator = cluster.timers.coordinator
-        witness = self._find(coordinator) or self._find(next(stopped, ""))
-        span = self._sightings.last(witness.id if witness else "")
-        power_off = explain_power_off(cluster, self._context, witness, span, self._powered_off)
-        log_power_off(cluster, self._context, power_off)
+        return self._find(cluster.timers.coordinator) or self._find(next(stopped, ""))
+
+    @cached_property
+    def _power_off(self) -> PowerOff:
+        key = self._witness.id if self._witness else ""
+        span = self._sightings.last(key)
+        power_off = explain_power_off(self._counted, self._context, self._witness, span, self._powered_off)
+        log_power_off(self._counted, self._context, power_off)
+        if power_off.time:
+            self._sightings.confirm_stop([key], power_off.time)
         return power_off
 
+    def _find_limit_time(self, key: str, since: float) -> float:
+        """Return when a limit ended the run that an instance shared with the witness, or 0 if unknown."""
+        witness = self._witness.id if self._witness else ""
+        span = self._sightings.find(witness, max(self._sightings.last(key).seen, since + LAUNCH_TIME))
+        if span == self._sightings.last(witness):
+            return self._power_off.time
+        delays = (span.off - time for time, _ in list_deadlines(self._original))
+        is_due = any(0 <= delay <= SHUTDOWN_SECONDS for delay in delays)
+        return span.off if is_due and span.seen == span.off else 0
+
     def _close(self, cluster: ClusterRecord, nodes: Sequence[NodeRecord]) -> ClusterRecord:
-        reason, paused_at, is_doubtful = self._power_off
+        reason, _, is_doubtful = self._power_off
         stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
-        if paused_at:
-            self._sightings.confirm_stop((self._ids[n.name] for n in stopped if self._was_up(n)), paused_at)
+        # A mirror may be outdated, so what follows from it must not be remembered as a sighting.
+        sightings = Sightings(self._sightings.encode()) if cluster.stored_on else self._sightings
         starts, ends, assumed = get_starts(cluster), {}, {}
         for node in nodes:
             key, since = self._ids[node.name], starts[node.name]
-            end = self._find_end(node, since)
-            if not cluster.stored_on:  # a mirror's deadlines may be outdated
-                self._sightings.limit(key, end)
-            most, fewest = self._sightings.measure(key, since, end)
+            went_down = self._is_in(node.name, InstanceState.STOPPED) and self._was_up(node)
+            if time := went_down and self._find_limit_time(key, since):
+                sightings.confirm_stop([key], time)
+            sightings.limit(key, end := self._find_end(node, since, sightings.last(key)))
+            most, fewest = sightings.measure(key, since, end)
             ends[node.name], assumed[node.name] = since + most, most - fewest
         explained = {node.name for node in nodes if self._is_explained(node)}
         may_be_earlier = cluster.limits.pause_when_idle or is_doubtful  # `resume` asks the coordinator
@@ -250,12 +266,11 @@ class _Reconciler:
         terminates = node.kind in cluster.elastic or node.market == "spot"  # when it powers off
         return bool(self._find(node.name) or (terminates and self._find(cluster.timers.coordinator)))
 
-    def _find_end(self, node: NodeRecord, since: float) -> float:
+    def _find_end(self, node: NodeRecord, since: float, span: Span) -> float:
         """Return the latest time at which a node that is off can have been running."""
         if not (node.requested or self._ids[node.name]):
             return since
-        (reason, paused_at, _), span = self._power_off, self._sightings.last(self._ids[node.name])
-        end = span.off or self._now
+        (reason, paused_at, _), end = self._power_off, span.off or self._now
         if not reason or node.name in self._original.undelivered_limits:
             return end
         bounds = (paused_at, *(time + SERVER_DELAY for time, _ in list_deadlines(self._original)))
