@@ -9,11 +9,10 @@ from __future__ import annotations
 
 import contextlib
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
-from copy import deepcopy
+from collections.abc import Callable, Mapping
 from dataclasses import fields, is_dataclass
 from enum import StrEnum
-from functools import cache
+from functools import cache, partial
 from math import isfinite
 from typing import Any, TypeAlias, cast, get_type_hints
 
@@ -21,6 +20,7 @@ from elasticluster._util.decoding import TYPE_NAMES, Decoders, WrongTypeError
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, Json, KindHistory, RunRecord, VolumeSpec
 from elasticluster.naming import printable
+from elasticluster.state.added_fields import ADDITIONS, add_fields, remove_fields
 
 Migration: TypeAlias = Callable[[dict[str, Json]], dict[str, Json]]
 """Upgrades the ``cluster`` object of a document by one version."""
@@ -108,39 +108,12 @@ def _to_version_5(cluster: dict[str, Json]) -> dict[str, Json]:
     return upgraded
 
 
-def _list_version_6_fields(cluster: dict[str, Json]) -> Iterator[tuple[dict[str, Json], dict[str, Json]]]:
-    """Yield each object that has gained fields in version 6, with their values for an earlier record."""
-
-    def find(owner: Json, key: str) -> list[dict[str, Json]]:
-        value = owner.get(key)
-        return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, dict)]
-
-    def assume(total: dict[str, Json], key: str) -> Json:
-        return total.get(key) if total.get("upper_bound") else 0  # it is not known which part was assumed
-
-    yield from ((node, {"pending_uploads": "", "unsaved_paths": []}) for node in find(cluster, "nodes"))
-    yield from ((run, {"extra_uploads": []}) for run in find(cluster, "runs"))
-    yield from ((limits, {"default_idle": False}) for limits in find(cluster, "limits"))
-    for ledger in find(cluster, "ledger"):
-        yield ledger, {"assumed": assume(ledger, "spent"), "uncharged": 0}
-        for uptime in find(ledger, "uptime"):
-            yield uptime, {"assumed": assume(uptime, "seconds"), "settled": 0}
-
-
-def _to_version_6(cluster: dict[str, Json]) -> dict[str, Json]:
-    """Add the nodes' unsaved data, a run's further uploads, and the assumed part of the totals."""
-    upgraded = deepcopy(cluster)
-    for owner, added in _list_version_6_fields(upgraded):
-        owner.update(added)
-    return upgraded
-
-
 MIGRATIONS: tuple[Migration, ...] = (
     _to_version_2,
     _to_version_3,
     _to_version_4,
     _to_version_5,
-    _to_version_6,
+    *(partial(add_fields, version) for version in ADDITIONS),
 )
 """Migrations in order, starting with version 1 to 2."""
 
@@ -163,9 +136,7 @@ def encode(cluster: ClusterRecord, version: int = CURRENT_VERSION) -> dict[str, 
             f"Cluster `{cluster.name}` cannot be stored: {exc}.",
             hint="Use only strings, numbers, lists and dictionaries.",
         ) from exc
-    for owner, added in _list_version_6_fields(encoded) if version == OLDEST_WRITABLE_VERSION else ():
-        for name in added:
-            del owner[name]
+    remove_fields(version, encoded)
     return {"version": version, "cluster": encoded}
 
 

@@ -1,0 +1,54 @@
+"""The fields that records have gained since version 5, with their values for an earlier record.
+
+Adding them upgrades a record. Removing them gives the record that a frontend of an earlier release can store.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from copy import deepcopy
+from typing import TypeAlias
+
+from elasticluster.model import Json
+
+_Additions: TypeAlias = Iterator[tuple[dict[str, Json], dict[str, Json]]]
+"""Each object of a record that has gained fields, with those fields."""
+
+
+def _find(owner: Json, key: str) -> list[dict[str, Json]]:
+    value = owner.get(key)
+    return [item for item in (value if isinstance(value, list) else [value]) if isinstance(item, dict)]
+
+
+def _list_version_6(cluster: dict[str, Json]) -> _Additions:
+    """List the nodes' unsaved data, a run's further uploads, and the assumed part of the totals."""
+
+    def assume(total: dict[str, Json], key: str) -> Json:
+        return total.get(key) if total.get("upper_bound") else 0  # it is not known which part was assumed
+
+    yield from ((node, {"pending_uploads": "", "unsaved_paths": []}) for node in _find(cluster, "nodes"))
+    yield from ((run, {"extra_uploads": []}) for run in _find(cluster, "runs"))
+    yield from ((limits, {"default_idle": False}) for limits in _find(cluster, "limits"))
+    for ledger in _find(cluster, "ledger"):
+        yield ledger, {"assumed": assume(ledger, "spent"), "uncharged": 0}
+        for uptime in _find(ledger, "uptime"):
+            yield uptime, {"assumed": assume(uptime, "seconds"), "settled": 0}
+
+
+ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {6: _list_version_6}
+
+
+def add_fields(version: int, cluster: dict[str, Json]) -> dict[str, Json]:
+    """Return a record of the preceding version with the fields that `version` has added."""
+    upgraded = deepcopy(cluster)
+    for owner, added in ADDITIONS[version](upgraded):
+        owner.update(added)
+    return upgraded
+
+
+def remove_fields(version: int, cluster: dict[str, Json]) -> None:
+    """Remove the fields that have been added after `version`."""
+    for later in sorted((number for number in ADDITIONS if number > version), reverse=True):
+        for owner, added in [*ADDITIONS[later](cluster)]:
+            for name in added:
+                del owner[name]
