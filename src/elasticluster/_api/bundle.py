@@ -14,13 +14,14 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from elasticluster._util.files import write_private
+from elasticluster._util.zip_path import resolve_zip_path
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import RECORD, SETUP_LOG, Recorder
 from elasticluster.cluster._history.sanitize import encode_text, mask, mask_values
 from elasticluster.engine.evidence import MAX_NODES, collect_evidence
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.exceptions import ElastiClusterError, UsageError
-from elasticluster.state.history import EVIDENCE, History
+from elasticluster.exceptions import ElastiClusterError
+from elasticluster.state.history import EVIDENCE
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
@@ -32,7 +33,7 @@ _PACKAGES = ("elasticluster", "ansible-core", "paramiko")
 def create_bundle(creator: Creator, selector: str, file: str | Path, *, overwrite: bool = False) -> Path:
     """Write the archive that :func:`elasticluster.write_bundle` describes, and return its path."""
     history = creator.create_repository().histories.find(selector)
-    path = _check_path(file, history, overwrite=overwrite)
+    path = resolve_zip_path(file, f"{history.name}-logs", overwrite=overwrite)
     secrets: Collection[str] = ()
     with contextlib.suppress(ElastiClusterError):  # the template may have been removed
         secrets = creator.configuration.list_secret_values(history.template)
@@ -52,19 +53,6 @@ def create_bundle(creator: Creator, selector: str, file: str | Path, *, overwrit
         for name, data in files.items():
             archive.writestr(name, _mask_file(name, data, secrets))
     write_private(path, buffer.getvalue())
-    return path
-
-
-def _check_path(file: str | Path, history: History, *, overwrite: bool) -> Path:
-    path = Path(file).expanduser().absolute()
-    if path.is_dir():
-        path /= f"{history.name}-logs"
-    if path.suffix.lower() != ".zip":
-        path = path.with_name(f"{path.name}.zip")
-    if not path.parent.is_dir():
-        raise UsageError(f"Cannot write {path}: directory {path.parent} does not exist.")
-    if path.is_dir() or (path.exists() and not overwrite):
-        raise UsageError(f"{path} already exists.", hint="Use `--overwrite` to replace an existing file.")
     return path
 
 

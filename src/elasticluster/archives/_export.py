@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from elasticluster._util.files import write_private
+from elasticluster._util.zip_path import resolve_zip_path
 from elasticluster.archives._keys import locate_key_files, read_if_exists
 from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
@@ -15,13 +16,10 @@ from elasticluster.config.redaction import redact_record
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import (
     ConfigurationError,
-    UsageError,
 )
 from elasticluster.model import ClusterRecord
 from elasticluster.providers.registry import cloud_keys
 from elasticluster.state.archive import Archive, write
-
-_SUFFIX = ".zip"
 
 
 def export_cluster(
@@ -44,7 +42,7 @@ def export_cluster(
         KeypairError: the key pair is invalid or mismatched.
         UsageError: the file already exists, or its directory does not.
     """
-    file = _resolve_output_path(path or name, name, overwrite=overwrite)
+    file = resolve_zip_path(path or name, name, overwrite=overwrite)
     creator.load_cluster(name)  # fail before locking if the cluster does not exist
     store = creator.create_repository().store
     with store.lock(name):
@@ -55,19 +53,6 @@ def export_cluster(
         packed = _build_archive(cluster, store, secrets, with_keys=keys)
         write_private(file, write(packed, read_if_exists(Path(cluster.known_hosts_file))))
     return file, packed
-
-
-def _resolve_output_path(path: str, name: str, *, overwrite: bool) -> Path:
-    file = Path(path).expanduser().absolute()
-    if file.is_dir() and file.suffix != _SUFFIX:
-        file /= name
-    if file.suffix.lower() != _SUFFIX:
-        file = file.with_name(f"{file.name}{_SUFFIX}")
-    if not file.parent.is_dir():
-        raise UsageError(f"Cannot write {file}: directory {file.parent} does not exist.")
-    if file.is_dir() or (file.exists() and not overwrite):
-        raise UsageError(f"{file} already exists.", hint="Use `--overwrite` to replace an existing file.")
-    return file
 
 
 def _build_archive(
