@@ -49,7 +49,7 @@ class Semester(Sequence):
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))
         self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
         self.has_volumes = "change_cluster" in self.turns and self.chance(0.5)  # and images, and a colleague
-        self.desktop_config, self.count = None, 0
+        self.desktop_config, self.desktop_cluster, self.count = None, "", 0
         world._patch.setattr(_access, "copy_files", self._download)
 
     def set_up_account(self):
@@ -133,6 +133,8 @@ class Semester(Sequence):
         if record and {"stop", "--discard-data"} & {*words} and "--dry-run" not in words:
             self.forfeit(record, words)
 
+        is_namesake = record and "desktop$" in words and record.uuid != self.desktop_cluster
+
         def act():
             with site.acting(ROUND if words[0] == "frontend:" else {*words}):
                 return action()
@@ -150,7 +152,7 @@ class Semester(Sequence):
                 site.bill.obscure(step.after.records[name].uuid)
         assert not site.violations, site.violations[0]
         site.data.check(step.result.output if prints and not is_killed else None)
-        if record and not {"run", "with"} & {*words}:
+        if record and not {"run", "with"} & {*words} and not is_namesake:
             reports.check_messages(site, record.uuid, step.result.output)
         if step.result.code and not is_killed:
             self.check_failed_resume(step)
@@ -400,6 +402,7 @@ class Semester(Sequence):
         archive = self.world.directory / "a.zip"
         if not self.run(f"export a --save-keys --yes --overwrite -o {archive}").result.code:
             self.desktop_config = {section: {**keys} for section, keys in self.world.config.items()}
+            self.desktop_cluster = self.state.records["a"].uuid
             self.run(f"import {archive} --yes", computer="desktop")
 
     def end_and_restart(self):
