@@ -10,6 +10,7 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
+from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import KILLED, Killed, create_world
 from tests.support.fakes import FakeNetwork
@@ -19,6 +20,8 @@ from tests.support.local_runner import locate_local_agent
 import elasticluster
 from elasticluster import ClusterKeptWarning
 from elasticluster.cluster import Autoscaler, _access
+from elasticluster.cluster._cleanup import Jobs, find_losses, keep
+from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._run import run as run_module
 from elasticluster.cluster._run import state as run_state
 from elasticluster.cluster._run.cleanup import Cleanup
@@ -515,3 +518,16 @@ def test_run_fails_for_refused_uploads_even_if_other_jobs_keep_its_cluster(world
     set_scheduler(world, directories=["/elsewhere"])
     uploads["compute001"] = [REFUSED]
     assert (world.run("run a job.sh").code, list_states(world)) == (255, RUNNING)
+
+
+def test_results_on_a_worker_that_an_outdated_mirror_lacks_keep_the_cluster_running(world, scratch):
+    managed = Managed(world)
+    world.ok("start a")
+    managed.grow(1)
+    managed.cut_off()
+    handle = Handle.of(world.creator().load_cluster("a"))
+    with handle.lock(Wait.ANYONE, IfChanged.RELOAD):
+        losses = find_losses(handle, Jobs(), results="they were not fetched", paths=["/scratch/x"])
+        assert [*losses.nodes] == ["a new compute node"]
+        keep(handle, losses)
+    assert list_states(world) == RUNNING

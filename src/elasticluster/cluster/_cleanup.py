@@ -20,7 +20,13 @@ from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.enforce import arm_timers
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Operation
-from elasticluster.engine.removal.unsaved import Unsaved, check_nodes, describe_cost, store_findings
+from elasticluster.engine.removal.unsaved import (
+    Unsaved,
+    check_nodes,
+    describe_cost,
+    guess_unrecorded,
+    store_findings,
+)
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.engine.storage.scratch import list_scratch_mounts
@@ -102,6 +108,9 @@ def find_losses(
     started = operation.context.clock.now()
     nodes = check_nodes(operation, names, listing, wait=0 if stays_on else UPLOAD_SECONDS, paths=paths)
     store_findings(operation, names, nodes)
+    if not handle.mirror.is_writable:  # its autoscaler may have added workers since it was copied
+        guesses = guess_unrecorded(record, listing, paths)
+        nodes |= {_name_unrecorded(kind): unsaved for kind, unsaved in guesses.items()}
     handle.reload()
     if not stays_on and not jobs.description and operation.context.clock.now() - started > _SETTLE_TIMEOUT:
         jobs = find_running_jobs(handle)  # some may have started meanwhile
@@ -198,9 +207,15 @@ def _explain_running(handle: Handle, losses: Losses) -> str:
 
 
 def _find_endangered(handle: Handle, losses: Losses) -> list[str]:
-    nodes = (node for node in handle.record.nodes if node.name in losses.nodes)
-    provider = handle.cloud_provider
-    return [node.name for node in nodes if is_lost_at_power_off(provider, node.spec, losses.nodes[node.name])]
+    record, provider = handle.record, handle.cloud_provider
+    specs = {node.name: node.spec for node in record.nodes}
+    specs |= {_name_unrecorded(kind): scaling.spec for kind, scaling in record.elastic.items()}
+    held = ((name, spec, losses.nodes[name]) for name, spec in specs.items() if name in losses.nodes)
+    return [name for name, spec, unsaved in held if is_lost_at_power_off(provider, spec, unsaved)]
+
+
+def _name_unrecorded(kind: str) -> str:
+    return f"a new {kind} node"
 
 
 def _settle(query: Callable[[], Jobs]) -> Jobs:

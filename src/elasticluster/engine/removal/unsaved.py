@@ -107,6 +107,23 @@ def check_nodes(
     return {name: unsaved for name, unsaved in findings.items() if unsaved}
 
 
+def guess_unrecorded(
+    cluster: ClusterRecord, listing: Sequence[Instance] | None, paths: Sequence[str]
+) -> dict[str, Unsaved]:
+    """Return what the workers may hold that an outdated record lacks, by kind. They cannot be asked."""
+    known = {node.instance_id for node in cluster.nodes}
+    new = (i for i in listing or () if i.id not in known and i.state is not InstanceState.TERMINATED)
+    kinds, findings = {*cluster.elastic} if listing is None else {item.tags.kind for item in new}, {}
+    for kind in sorted(kinds & cluster.elastic.keys()):
+        node = NodeRecord(name=kind, spec=cluster.elastic[kind].spec)
+        mount = get_scratch(cluster, node)
+        findings[kind] = Unsaved(
+            uploads=f"{_UNKNOWN}: it cannot be asked" if has_writable_bucket(cluster, node) else "",
+            paths=tuple(path for path in paths if mount and is_below(path, mount)),
+        )
+    return {kind: unsaved for kind, unsaved in findings.items() if unsaved}
+
+
 def store_findings(operation: Operation, names: Collection[str], findings: Mapping[str, Unsaved]) -> None:
     """Store the result of checking the named nodes."""
     pairs = ((operation.node(name), findings.get(name, Unsaved())) for name in names)
