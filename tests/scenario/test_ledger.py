@@ -532,3 +532,11 @@ def test_guess_from_an_outdated_mirror_is_not_remembered(site):
     site.run("status a", computer="desktop")
     site.ok("resume a", computer="desktop")
     site.check("at most", 16, computer="desktop")
+
+
+def test_pause_warns_about_jobs_on_nodes_that_are_only_recorded_as_paused(site):
+    site.start_fixed()
+    site.ok("pause a --yes")
+    assert "jobs will be terminated" not in site.ok("pause a --yes")
+    site.set_all(RUNNING)
+    assert "jobs will be terminated" in site.ok("pause a --yes")

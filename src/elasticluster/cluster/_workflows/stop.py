@@ -5,15 +5,18 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._handle import Handle, Wait
 from elasticluster.cluster._mirror.client import HistoryLoss
 from elasticluster.cluster._usage.totals import load_totals
+from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.ledger import Cost
+from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.operation import reject_bake_cluster
 from elasticluster.engine.plan import StopPlan
 from elasticluster.engine.removal.checks import find_busy_nodes
@@ -83,10 +86,16 @@ class Pause:
     def __init__(self, handle: Handle) -> None:
         self.handle = handle
 
-    @property
+    @cached_property
     def ends_jobs(self) -> bool:
-        """Whether any node may be running."""
-        return any(node.state is not NodeState.PAUSED for node in self.handle.record.nodes)
+        """Whether any node may be running. After an interrupted command, even a paused one may be."""
+        record = self.handle.record
+        if any(node.state is not NodeState.PAUSED for node in record.nodes):
+            return True
+        with contextlib.suppress(ElastiClusterError):
+            listing = list_cluster_instances(record, self.handle.context().provider, strict=True)
+            return any(instance.state in BILLED for instance in listing)
+        return True
 
     def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
         record = self.handle.record
