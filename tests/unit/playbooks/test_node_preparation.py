@@ -36,7 +36,7 @@ def test_container_shadow_file_is_readable_by_root(tmp_path, before, after):
 def test_bootstrap_requires_python_3_9(tmp_path, minor, accepted):
     release = "ID=debian VERSION_ID=13 PRETTY_NAME=Debian"
     create(tmp_path, {"etc/os-release": release, "proc/uptime": "1.0", "proc/sys/kernel/hostname": "node"})
-    for name in ("use_proxy", "use_mirror", "trust_certificates", "create_gpu_devices"):
+    for name in ("use_proxy", "use_mirror", "expire_lists", "trust_certificates", "create_gpu_devices"):
         install(tmp_path, name, "")
     for name in ("apt-get", "cloud-init", "dpkg-query", "sudo", "systemctl", "touch"):
         install(tmp_path, name, "")
@@ -59,3 +59,24 @@ def test_bootstrap_explains_failure_to_set_hostname(tmp_path):
     result = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
     assert result.returncode == 1
     assert all(text in result.stderr for text in ("host name to node", "busy", "mount point"))
+
+
+@pytest.mark.parametrize("stamp", ["lists", "periodic/update-success-stamp"])
+def test_bootstrap_expires_package_lists_once_per_boot_and_for_a_new_mirror(tmp_path, stamp):
+    release = "ID=ubuntu VERSION_ID=26.04 VERSION_CODENAME=resolute"
+    create(tmp_path, {"etc/os-release": release, "proc/uptime": "1.0", "proc/sys/kernel/hostname": "node"})
+    create(tmp_path, {"etc/apt/sources.list": "deb http://old.example.org resolute main\n", "run/other": ""})
+    create(tmp_path, {"var/lib/apt/lists/old_Packages": "", "var/lib/apt/periodic/other": ""})
+    for name in ("apt-get", "cloud-init", "dpkg-query", "python3", "sudo", "systemctl", "trust_certificates"):
+        install(tmp_path, name, "")
+    install(tmp_path, "id", "echo 0")
+    script = "".join((ROLES / f"common/files/{name}.sh").read_text() for name in ("settings", "bootstrap"))
+
+    def expires(mirror=""):
+        (tmp_path / "var/lib/apt" / stamp).touch()
+        arguments = ["node", "", "", mirror, "", "", "0", "", "admin"]
+        result = on(tmp_path, "sh", "-c", relocate(script, tmp_path), "bootstrap", *arguments)
+        assert result.returncode == 0, result.stderr
+        return (tmp_path / "var/lib/apt" / stamp).stat().st_mtime == 0
+
+    assert [expires(), expires(), expires("http://new.example.org")] == [True, False, True]

@@ -17,6 +17,7 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -115,6 +116,7 @@ _NOT_IMPORTED = (
     r"/site-packages/(ansible/modules|ansible_test|elasticluster/playbooks/.*/files"
     r"|markdown_it|narwhals|pip|_?plotly\w*|pygments|rich|setuptools)/"
 )
+_APT = ("apt-get", "-qq", "-y", "-o", "DPkg::Lock::Timeout=300", "-o", "Acquire::Retries=3")
 _PYTHONS = ("python3", "python3.12", "python3.13", "python3.11")
 _IS_SUPPORTED = (
     "import ensurepip, sys; sys.exit(sys.version_info < (3, 11) or sys.version_info[3] != 'final')"
@@ -181,17 +183,24 @@ def run_as_account(*command: str | Path, stdin: str = "") -> str:
     return run("runuser", "-u", ACCOUNT, "--", *command, stdin=stdin)
 
 
+def update_package_lists(attempts: int = 60) -> None:
+    """Wait for a first boot's automatic update, because apt itself waits only for the dpkg lock."""
+    for left in reversed(range(attempts)):
+        try:
+            run(*_APT, "update", environment={"LC_ALL": "C"})
+        except InstallError as error:
+            if not (left and "Unable to lock directory" in str(error)):
+                raise
+            time.sleep(5)
+        else:
+            return
+
+
 def install_package(debian: str, redhat: str) -> None:
     if shutil.which("apt-get"):
-        apt = ("apt-get", "-qq", "-y", "-o", "DPkg::Lock::Timeout=300", "-o", "Acquire::Retries=3")
-        run(*apt, "update")
-        run(
-            *apt,
-            "install",
-            "--no-install-recommends",
-            debian,
-            environment={"DEBIAN_FRONTEND": "noninteractive"},
-        )
+        update_package_lists()
+        quiet = {"DEBIAN_FRONTEND": "noninteractive"}
+        run(*_APT, "install", "--no-install-recommends", debian, environment=quiet)
     else:
         run("dnf", "install", "-q", "-y", "--setopt=install_weak_deps=False", redhat)
 

@@ -49,8 +49,11 @@ command -v python3 >/dev/null || missing="$missing python3"
 command -v sudo >/dev/null || missing="$missing sudo"
 if [ "$family" = debian ]; then
   [ -d /usr/lib/python3/dist-packages/apt ] || missing="$missing python3-apt"
-  # Images ship empty package lists with a recent timestamp. Backdate them to force an update.
-  ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 || touch -d @0 /var/lib/apt/lists
+  # An image's package lists may be empty or old, yet look new: cloud-init renames them for the regional mirror.
+  if [ ! -e /run/elasticluster-lists-expired ] || ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1; then
+    expire_lists
+    touch /run/elasticluster-lists-expired
+  fi
 else
   epel="epel-release"
   # The RHEL repositories do not include epel-release.

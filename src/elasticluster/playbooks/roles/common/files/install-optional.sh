@@ -14,10 +14,19 @@ for pair; do
 done
 [ -n "$missing" ] || exit 0
 
+# apt waits for the dpkg lock, but not for the lock on the package lists.
+update_lists() {
+  for _ in $(seq 60); do
+    reply=$(timeout 90 apt-get update -qq -o Acquire::Retries=0 -o Acquire::http::Timeout=10 -o Acquire::Languages=none 2>&1) || :
+    case $reply in *"Could not get lock"*) sleep 5 ;; *) break ;; esac
+  done
+  printf '%s\n' "$reply"
+}
+
 install() {
   if command -v apt-get >/dev/null; then
     set -- -qq -y -o DPkg::Lock::Timeout=300 -o Acquire::http::Timeout=10 --no-install-recommends --no-remove "$@"
-    timeout 90 apt-get update -qq -o Acquire::Retries=0 -o Acquire::http::Timeout=10 -o Acquire::Languages=none || :
+    update_lists
     DEBIAN_FRONTEND=noninteractive apt-get install -o Acquire::Retries=0 -o Dpkg::Options::=--force-confold "$@"
   else
     dnf install -q -y --setopt=install_weak_deps=False --setopt=timeout=10 --setopt=retries=1 "$@"

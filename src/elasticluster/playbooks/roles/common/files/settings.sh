@@ -14,6 +14,11 @@ update_file() { # PATH TEXT
   changed=true
 }
 
+# Makes Ansible's apt module update the package lists. It dates them by the stamp, or else by their directory.
+expire_lists() {
+  touch -c -d @0 /var/lib/apt/lists /var/lib/apt/periodic/update-success-stamp
+}
+
 # Sets the package manager proxy, or removes it if URL is empty.
 use_proxy() { # URL
   if [ "$family" = debian ]; then
@@ -47,7 +52,7 @@ use_mirror() { # URL URL_OF_THE_SECURITY_ARCHIVE
     for file in /etc/apt/sources.list /etc/apt/sources.list.d/debian.sources /etc/apt/sources.list.d/ubuntu.sources; do
       [ -s "$file" ] || continue
       text=$(apt_sources "${1%/}" "${2%/}" <"$file")
-      if update_file "$file" "$text"; then touch -d @0 /var/lib/apt/lists; fi
+      if update_file "$file" "$text"; then expire_lists; fi
     done
   else
     for file in /etc/yum.repos.d/almalinux*.repo /etc/yum.repos.d/rocky*.repo; do

@@ -24,15 +24,11 @@
   environment: "{{ common_proxy }}"
 
 - name: Install package files (apt)
-  ansible.builtin.apt:
-    deb: "{{ common_files_folder }}/{{ item }}"
-    update_cache: true
-    cache_valid_time: 3600
-    install_recommends: false
-    policy_rc_d: 101
-    lock_timeout: 300
-    dpkg_options: "{{ common_dpkg_options }}"
+  ansible.builtin.include_tasks: packages-apt.yml
+  vars:
+    common_apt_request: {deb: "{{ common_files_folder }}/{{ common_file }}"}
   loop: "{{ common_files | map('common_name_package') }}"
+  loop_control: {loop_var: common_file}
   when: common_system.family == "debian"
 
 - name: Install package files (dnf)

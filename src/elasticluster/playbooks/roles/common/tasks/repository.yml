@@ -1,11 +1,8 @@
 ---
 - name: Install CA certificates
-  ansible.builtin.apt:
-    name: ca-certificates
-    update_cache: true
-    cache_valid_time: 3600
-    install_recommends: false
-    lock_timeout: 300
+  ansible.builtin.include_tasks: packages-apt.yml
+  vars:
+    common_apt_request: {name: ca-certificates}
   when: common_system.family == "debian" and (common_vendor_mirror or common_repository.url | default("")) is match("https:")
 
 - name: Download the repository signing key

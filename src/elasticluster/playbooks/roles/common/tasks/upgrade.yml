@@ -3,7 +3,6 @@
   ansible.builtin.apt:
     upgrade: full
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
     dpkg_options: "{{ common_dpkg_options }}"
   when: common_upgrade_packages and common_system.family == "debian"

@@ -9,4 +9,10 @@ for file in /etc/apt/sources.list /etc/apt/sources.list.d/debian.sources; do
   done
   [ "$(cat "$file")" = "$before" ] || echo changed
 done
-apt-cache pkgnames nvidia-smi | grep -qx nvidia-smi || apt-get update -qq >&2
+if apt-cache pkgnames nvidia-smi | grep -qx nvidia-smi; then exit; fi
+for _ in $(seq 60); do # apt does not wait for the lock on the package lists
+  if reply=$(apt-get update -qq 2>&1); then exit; fi
+  case $reply in *"Could not get lock"*) sleep 5 ;; *) break ;; esac
+done
+printf '%s\n' "$reply" >&2
+exit 1
