@@ -127,14 +127,16 @@ def test_collected_system_journal_omits_sudo_command_and_session_entries(tmp_pat
         "sudo[7]:   admin : PWD=/ ; USER=root ; COMMAND=/bin/sh -c c2VjcmV0",
         "sudo[7]:   admin : (command continued) c2VjcmV0",
         "sudo[7]: pam_unix(sudo:session): session closed for user root",
+        "sudo[8]: admin : PWD=/ ; USER=root ; COMMAND=/bin/sh -c set -eu\n        c2VjcmV0 [...]",  # sudo-rs
+        "sudo[8]: [...] c2VjcmV0\n        \n        c2VjcmV0",
     ]
-    wanted = ["slurmd[5]: fatal: out of memory", "sudo[6]: unable to resolve host"]
+    wanted = ["slurmd[5]: fatal: [...]\n        out of memory", "sudo[6]: unable to resolve host"]
     (tmp_path / "journal").write_text("".join(f"12:00 node {line}\n" for line in wanted + 200 * noise))
     (tmp_path / "journalctl").write_text('#!/bin/sh\nfor count; do :; done\ntail -n "$count" journal\n')
     (tmp_path / "journalctl").chmod(0o755)
     environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
     output = subprocess.check_output(["sh", "-c", evidence._SYSTEM_LOGS], env=environment, cwd=tmp_path)
-    assert output.decode().splitlines() == [f"12:00 node {line}" for line in wanted]
+    assert output.decode() == "".join(f"12:00 node {line}\n" for line in wanted)
 
 
 def test_limit_changes_and_resulting_pause_are_logged_once(world):

@@ -29,12 +29,19 @@ TIMEOUT = 10
 MAX_NODES = 20
 """The most nodes that are examined at once. Larger failures nearly always have a common cause."""
 
+WITHOUT_SUDO = (
+    r"awk '!/^ / { skip = / sudo[^ ]*\[[0-9]+\]: .*"
+    r"(COMMAND=|\(command continued\)|\[\.\.\.\]|\(sudo:session\))/ } !skip'"
+)
+"""A shell filter that drops sudo's commands from the output of ``journalctl``.
+
+They would crowd out other lines, and their encoded arguments cannot be masked. sudo-rs marks the parts of a
+long command with ``[...]``, and ``journalctl`` indents the further lines of an entry.
+"""
+
 _CONTEXT_LINES = 20  # from the end of a controller's log, besides the lines that name the node
-# The commands that sudo logs would crowd out other lines, and their encoded arguments cannot be masked.
-_SYSTEM_LOGS = r"""
-journalctl --no-pager --output short-iso --lines 3000 |
-    grep -avE ' sudo\[[0-9]+\]: .*(COMMAND=|\(command continued\)|\(sudo:session\))' |
-    tail -n 500 | cut -c -1000
+_SYSTEM_LOGS = f"""
+journalctl --no-pager --output short-iso --lines 3000 | {WITHOUT_SUDO} | tail -n 500 | cut -c -1000
 [ ! -f "$1" ] || tail -v -n 200 "$1" | cut -c -1000
 """
 _CLOUD_INIT_LOG = "/var/log/cloud-init-output.log"

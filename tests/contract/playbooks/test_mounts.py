@@ -52,6 +52,14 @@ def test_failed_mount_leaves_the_previous_fstab_entry(node):
     assert entries == ["tmpfs /home/data tmpfs size=1m 0 0"]
 
 
+def test_mount_options_are_passed_on_standard_input(node):
+    """They may hold a secret, and sudo logs its arguments."""
+    assert step("Mount external file systems")["elasticluster_script"].keys() == {"name", "stdin"}
+    line = r"my\040data /home/data tmpfs size=1m"
+    output, entries = node(f"for _ in 1 2; do printf %s '{line}' | add; done; findmnt -no SOURCE /home/data")
+    assert (output.splitlines(), entries) == (["changed", "my data"], [f"{line} 0 0"])
+
+
 def test_only_our_unlisted_mounts_are_removed(node, tmp_path):
     (tmp_path / "etc/elasticluster/mounts/old.credentials").touch()
     output, entries = node(f"""

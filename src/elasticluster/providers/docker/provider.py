@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener
+from elasticluster.engine.evidence import WITHOUT_SUDO
 from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.limits.ports import PowerOffEffect
@@ -393,9 +394,9 @@ def _remove_network(api: APIClient, network: str) -> None:
 def _read_journal(api: APIClient, instance_id: str) -> bytes:
     from docker.errors import APIError
 
-    command = ["journalctl", "--boot", "--no-pager", f"--lines={_CONSOLE_LINES}"]
+    script = f"journalctl --boot --no-pager --lines=3000 | {WITHOUT_SUDO} | tail -n {_CONSOLE_LINES}"
     try:
-        run = api.exec_create(instance_id, command)
+        run = api.exec_create(instance_id, ["sh", "-c", script])
         output: bytes = api.exec_start(run["Id"])
     except APIError:
         return b""  # the container is not running

@@ -2,9 +2,14 @@
 # Mounts a file system and adds it to fstab. Prints "changed" if anything changed.
 #
 # usage: mount.sh DEVICE /MOUNT/POINT TYPE OPTIONS, as in fstab(5)
+# Fields that may hold secrets belong on standard input instead, because sudo logs its arguments.
 set -eu
 umask 022 # sudo keeps a stricter umask of the login user
-device=$1 mount_point=$2 type=$3 options=$4
+if [ $# = 0 ]; then
+    read -r device mount_point type options || [ -n "$options" ] # the line may have no newline
+else
+    device=$1 mount_point=$2 type=$3 options=$4
+fi
 line="$device $mount_point $type $options 0 0"
 changed=''
 
@@ -68,7 +73,7 @@ if ! mountpoint -q "$mount_point"; then
     mount --fstab "$trial" "$mount_point"
     changed=yes
 fi
-if ! grep -qxF "$line" /etc/fstab; then
+if ! printf '%s\n' "$line" | grep -qxFf - /etc/fstab; then
     sed -i "\\|^[^# ]* $mount_point |d" /etc/fstab
     printf '%s\n' "$line" >>/etc/fstab
     systemctl daemon-reload

@@ -29,9 +29,8 @@
 - name: Mount external file systems
   elasticluster_script:
     name: mount.sh
-    args: # the comment tells unmount.sh which entries are ours
-      - "{{ common_mount_fields[item][:3] }}"
-      - "{{ common_mount_fields[item][3] }},comment=elasticluster"
+    # The comment tells unmount.sh which entries are ours.
+    stdin: "{{ common_mount_fields[item][:3] | join(' ') }} {{ common_mount_fields[item][3] }},comment=elasticluster"
   loop: "{{ range(common_mounts | length) | list }}" # Ansible logs loop items
   loop_control: {label: "{{ common_mount_fields[item][1:2] | join }}"}
   register: common_mounted
