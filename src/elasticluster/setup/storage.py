@@ -66,6 +66,7 @@ def describe_footprint(cluster: ClusterRecord, kind: str) -> Footprint:
     return Footprint(
         services=("elasticluster-storage.target",),
         files=(
+            "/etc/apparmor.d/local/fusermount3",
             "/etc/systemd/system/*.service.d/elasticluster-storage.conf",
             "/usr/local/libexec/elasticluster-storage",
         ),

@@ -65,3 +65,13 @@ def test_java_home_points_to_a_supported_java_version(
     script = Templar(variables={f"{role}_packages": []}).template(source)
     result = on(tmp_path, "sh", "-c", f"{script}\necho $JAVA_HOME")
     assert result.stdout == f"{tmp_path}/java-{chosen}-openjdk-amd64\n"
+
+
+@pytest.mark.parametrize(("system", "needed"), [("redhat-9", True), ("ubuntu-26.04", False)])
+def test_buckets_get_the_old_fusermount_if_it_is_a_separate_package(system: str, *, needed: bool) -> None:
+    variables = yaml.safe_load((ROLES / "elasticluster_storage/vars/main.yml").read_text())
+    variables = {name: trust_as_template(text) for name, text in variables.items() if isinstance(text, str)}
+    variables["elasticluster_storage_settings"] = {"scratch": "", "buckets": [{}]}
+    templar = Templar(variables=variables | {"common_system": {"name": system}})
+    packages = templar.template(variables["elasticluster_storage_packages"])
+    assert ("fuse3" in packages, "fuse" in packages) == (True, needed)

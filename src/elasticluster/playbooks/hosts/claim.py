@@ -38,6 +38,7 @@ RESOLV_CONF = Path("/etc/resolv.conf")
 UPSTREAM_RESOLV_CONF = Path("/etc/elasticluster/resolver/resolv.conf.theirs")
 HOST_NAME_FILES = ("/etc/hostname", "/etc/machine-info")
 SELINUX_CONFIG = "/etc/selinux/config"
+FUSERMOUNT_RULES = "/etc/apparmor.d/local/fusermount3"
 OUR_KEYS = (
     "/etc/ssh/elasticluster/",
     "/etc/elasticluster/",
@@ -353,6 +354,8 @@ def reload_services(backup: dict[str, Any]) -> None:
     for unit in list_units(["ssh.service", "sshd.service"])[1]:
         run("/usr/sbin/sshd", "-t")  # sshd would exit if it reloaded an invalid configuration
         run("systemctl", "reload", unit)
+    if FUSERMOUNT_RULES in backup["files"]:
+        run("systemctl", "reload", "apparmor.service", check=False)  # fails unless it is running
     run("firewall-cmd", "--reload", check=False)
     run("ufw", "reload", check=False)
     run("exportfs", "-ra", check=False)

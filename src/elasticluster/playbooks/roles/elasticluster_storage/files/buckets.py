@@ -35,6 +35,10 @@ from urllib.parse import unquote
 SETTINGS = Path("/etc/elasticluster/storage/buckets")
 CACHES = Path("/var/lib/elasticluster-buckets")  # not on scratch space, which a shutdown erases
 FAULT = Path("/run/elasticluster-bucket-fault")  # exists while a bucket fails
+PROFILE = Path("/etc/apparmor.d/fusermount3")
+LOCAL_RULES = PROFILE.parent / "local" / PROFILE.name
+LOADED_PROFILES = Path("/sys/kernel/security/apparmor/profiles")
+RULE_MARK = " # ElastiCluster bucket\n"
 MONITOR = "elasticluster-bucket-monitor.service"
 MONITOR_SECONDS = 3
 HANG_SECONDS = 30
@@ -227,6 +231,38 @@ def read_log(since: float, selector: str) -> str:
     return run("journalctl", selector, f"--since=@{since:.6f}", "--output=cat", "--quiet")[1]
 
 
+def allow_mounts(mounts: list[str]) -> None:
+    """Add the mount points to the AppArmor profile of fusermount3, which rclone uses even as root.
+
+    Ubuntu's profile allows little beyond ``/mnt``. Rules for former mount points are removed.
+    """
+    if not PROFILE.exists():
+        return
+    old = LOCAL_RULES.read_text() if LOCAL_RULES.exists() else ""
+    lines = [f"{line}\n" for line in old.splitlines() if not f"{line}\n".endswith(RULE_MARK)]
+    for mount in mounts:
+        lines += [f"mount fstype=fuse.rclone -> {mount}/,{RULE_MARK}", f"umount {mount}/,{RULE_MARK}"]
+    if not mounts and RULE_MARK not in old:
+        return
+    if "".join(lines) != old:
+        new = LOCAL_RULES.with_name(f".{LOCAL_RULES.name}.new")
+        new.parent.mkdir(exist_ok=True)
+        new.write_text("".join(lines))
+        new.replace(LOCAL_RULES)
+        print("changed")
+    if is_profile_loaded():  # also if the file is unchanged: an earlier run may have been interrupted here
+        reloaded, output = run("apparmor_parser", "--replace", str(PROFILE))
+        if not reloaded:
+            raise BucketError(f"AppArmor could not reload {PROFILE}: {' '.join(output.split())}")
+
+
+def is_profile_loaded() -> bool:
+    try:
+        return PROFILE.name in LOADED_PROFILES.read_text().split()
+    except OSError:  # AppArmor is off, or this is a container
+        return False
+
+
 def start(bucket: Bucket) -> None:
     began = time.time()
     if not run("systemctl", "start", bucket.unit)[0]:
@@ -347,6 +383,7 @@ def apply(settings: dict[str, Any]) -> None:
                 wanted[old.mount] = old
             else:
                 print("changed")
+    allow_mounts([*wanted])
     for bucket in wanted.values():
         if not (bucket.directory / "bucket.json").exists():
             save(bucket)

@@ -6,7 +6,9 @@ elasticluster_storage_settings: >-
      | default({"scratch": "", "local_disks": {}, "buckets": [], "endpoint": "", "region": ""}) }}
 elasticluster_storage_packages: >-
   {{ (["mdadm", "e2fsprogs"] if elasticluster_storage_settings.scratch and elasticluster_storage_settings.local_disks.models else [])
-     + (["rclone", "fuse3", "ca-certificates"] if elasticluster_storage_settings.buckets else []) }}
+     + (["rclone", "ca-certificates"] + elasticluster_storage_fuse if elasticluster_storage_settings.buckets else []) }}
+# Before 1.62, rclone runs `fusermount`, which Enterprise Linux packages apart from `fusermount3`.
+elasticluster_storage_fuse: "{{ ['fuse3', 'fuse'] if common_system.name == 'redhat-9' else ['fuse3'] }}"
 
 elasticluster_storage_daemons: # the service that accepts jobs, by group
   slurm_worker: slurmd
