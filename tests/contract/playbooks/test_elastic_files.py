@@ -6,7 +6,7 @@ import json
 
 import pytest
 import yaml
-from tests.support.playbooks.local_play import CONTAINER, ROLES, cluster, play, tasks
+from tests.support.playbooks.local_play import CONTAINER, ROLES, cluster, play, step, tasks
 
 pytestmark = pytest.mark.integration
 
@@ -61,6 +61,23 @@ def test_elastic_workers_are_updated_after_a_restart_if_slurm_keeps_their_saved_
     ]
     result = play(tmp_path, {"block": checks, "run_once": True})
     assert result.returncode == 0, result.stdout + result.stderr
+
+
+def test_slurm_that_restarts_to_scale_is_reported_at_setup_but_not_at_each_resize(tmp_path):
+    task = step("Report that scaling restarts this version of Slurm")
+    warnings = task["ansible.builtin.set_stats"]["data"]["elasticluster_warnings"]
+
+    def report(version, kinds):
+        facts = {"slurm_node": {"version": version}, "slurm_elastic": kinds}
+        facts["slurm_rules"] = f"{{{{ [{CONTAINER | {'version': version}}] | slurm_rules({{}}) }}}}"
+        return {"debug": {"msg": warnings}, "when": task["when"], "vars": task["vars"] | facts}
+
+    steps = [report([22, 5], [KIND]), report([23, 11], []), report([24, 11], [KIND])]
+    steps += [{"group_by": {"key": "elasticluster_set_up"}}, report([21, 8], [KIND])]
+    result = play(tmp_path, {"block": steps, "run_once": True})
+    assert result.returncode == 0, result.stdout + result.stderr
+    (line,) = (line for line in result.stdout.splitlines() if "restarts" in line)
+    assert all(text in line for text in ("Slurm 22.05", "24.11", "Debian 13"))
 
 
 def test_slurm_conf_lists_unlaunched_workers_as_future_nodes(files: dict[str, str]) -> None:

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster._util.replies import Line
-from elasticluster.engine.events import Listener, Warned
+from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import Json, NodeRecord
@@ -37,8 +37,10 @@ _HARMLESS_SETTING_RE = re.compile(
 )
 _SELECTING_TASKS = ("ANSIBLE_CONFIG", "ANSIBLE_RUN_TAGS", "ANSIBLE_SKIP_TAGS")
 _JINJA_RE = re.compile(r"\{[{%#]")
+_INSTALLABLE_RE = re.compile(r"3\.(1[1-9]|[2-9][0-9])")  # the versions of Python that ElastiCluster runs on
 
 _log = logging.getLogger("elasticluster")
+_explained: set[tuple[str, str]] = set()  # clusters and reasons, so that an autoscaler reports each once
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,6 +126,7 @@ class Chooser:
             max(clocks, default=0) - min(clocks, default=0) <= _CLOCK_TOLERANCE
         )
         self._exclude(self._judge(probes[node.name], clocks_agree=in_sync) for node in self._workers)
+        self._exclude((_judge_python(probes[node.name]) for node in self._workers), announce=True)
         if not self._has_enough():
             return None
         pulling = _assign_canaries(self._workers, probes)
@@ -143,16 +146,12 @@ class Chooser:
             return f"the probe failed: {probe.problem}"
         if probe.container and self._settings.mode != "pull":
             return "containers share their host's processors"
-        if probe.python not in (supported := list_python_versions()):
-            return f"Ansible runs on Python {', '.join(supported)}, not {probe.python}"
-        if probe.missing:
-            return f"Python lacks {probe.missing}"
         if not (clocks_agree or abs(probe.clock) <= _CLOCK_TOLERANCE):
             return "the clock is off"  # a node cannot check its own clock
         return ""
 
-    def _exclude(self, reasons: Iterable[str]) -> None:
-        """Push to each worker that has a reason."""
+    def _exclude(self, reasons: Iterable[str], *, announce: bool = False) -> None:
+        """Push to each worker that has a reason. With `announce`, each reason is shown once in any mode."""
         pairs = [*zip(self._workers, reasons, strict=True)]
         self._workers = [node for node, reason in pairs if not reason]
         excluded = defaultdict(list)
@@ -161,7 +160,12 @@ class Chooser:
         for reason, names in excluded.items():
             if reason:
                 text = printable(f"Pushing to {format_names(names)}, because {reason}.")
-                report_obstacle(self._settings, self._emit, text)
+                key = (self._job.cluster.uuid, reason)
+                if announce and self._settings.mode == "auto" and key not in _explained:
+                    _explained.add(key)
+                    self._emit(Notice(text))
+                else:
+                    report_obstacle(self._settings, self._emit, text)
 
     def _has_enough(self) -> bool:
         needed = 2 if self._settings.mode == "pull" else MIN_BATCH  # one of them is the canary
@@ -176,6 +180,25 @@ def report_obstacle(settings: Settings, emit: Listener, text: str) -> None:
         emit(Warned(text))
     else:
         _log.info("%s", text)
+
+
+def _judge_python(probe: _Probe) -> str:
+    """Return why a node's Python cannot run this installation's Ansible, and a combination that works."""
+    supported = list_python_versions()
+    if probe.python in supported:
+        lack = f"Python lacks {probe.missing}. For the faster pull mode, use an image with all of python3"
+        return lack if probe.missing else ""
+    example = ", such as Debian 13" if "3.13" in supported else ""
+    text = (
+        f"this Ansible runs on Python {', '.join(supported)}, not {probe.python}. "
+        f"For the faster pull mode, use an image with one of those{example}"
+    )
+    if not _INSTALLABLE_RE.fullmatch(probe.python):
+        return text
+    return (
+        f"{text}, or reinstall ElastiCluster with Python {probe.python}. "
+        "A managed autoscaler uses the frontend's Python"
+    )
 
 
 def _find_obstacle(settings: Settings, job: SetupJob) -> str:

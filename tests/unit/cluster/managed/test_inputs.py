@@ -241,13 +241,16 @@ def test_requirements_lock_file_pins_tested_versions_with_hashes(extra):
     """If this fails, run scripts/lock."""
 
     def read_pins(text):
-        return dict(line.split()[0].split("==") for line in text.splitlines() if line[:1].isalnum())
+        return {tuple(line.split()[0].split("==")) for line in text.splitlines() if line[:1].isalnum()}
 
     text = (LOCKS / f"{extra}.txt").read_text()
     pins, project = read_pins(text), tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
-    assert pins.items() <= read_pins((ROOT / "requirements-dev.txt").read_text()).items()
+    (untested,) = pins - read_pins((ROOT / "requirements-dev.txt").read_text())
+    assert untested[0] == "ansible-core"  # for Python 3.14, which `scripts/test --full ubuntu` runs
     for required in map(Requirement, [*project["dependencies"], *project["optional-dependencies"][extra]]):
-        assert pins[canonicalize_name(required.name)] in required.specifier
+        assert {
+            pin in required.specifier for name, pin in pins if name == canonicalize_name(required.name)
+        } == {True}
     assert all("--hash=sha256:" in line for line in text.replace("\\\n", "").splitlines() if "==" in line)
     assert "://" not in text
 

@@ -3,11 +3,12 @@
 import json
 import logging
 import time
+import uuid
 from dataclasses import replace
 
 import pytest
 
-from elasticluster.engine.events import Warned
+from elasticluster.engine.events import Notice, Warned
 from elasticluster.setup.check import find_problems
 from elasticluster.setup.pull.choice import MIN_BATCH, Chooser
 from elasticluster.setup.pull.runtime import list_python_versions
@@ -24,18 +25,20 @@ def log(caplog, monkeypatch):
 def choose(with_ssh, with_workers, tmp_path):
     """Return a function that probes nodes whose answers differ from the usual one as given."""
 
-    def run(workers=3, mode="pull", **differences):
+    identifier = str(uuid.uuid4())
+
+    def run(workers=3, mode="pull", emit=None, **differences):
         job = with_workers(workers)
+        job = replace(job, cluster=replace(job.cluster, uuid=identifier))
         usual = {"event": "probe", "python": list_python_versions()[0], "missing": [], "container": False}
         usual |= {"network": ["a"], "cpus": 2, "memory": 2**32, "time": time.time()}
         for node in job.cluster.nodes:
             answer = usual | differences.get("every", {}) | differences.get(node.name, {})
             (tmp_path / node.name).write_text(json.dumps(answer) + "\n")
-        chooser = Chooser(
-            with_ssh('cat "$node"', mode=mode), job, (), logging.getLogger("elasticluster").warning
-        )
+        emit = emit or logging.getLogger("elasticluster").warning
+        chooser = Chooser(with_ssh('cat "$node"', mode=mode), job, (), emit)
         assert chooser.has_candidates()
-        return chooser.probe(tmp_path / "probes")
+        return chooser.probe(tmp_path / uuid.uuid4().hex[:4])
 
     return run
 
@@ -136,6 +139,17 @@ def test_controller_and_smallest_worker_per_subnet_use_push_mode(choose, log):
 def test_only_the_incompatible_worker_falls_back_to_push_mode(choose, log, answer, cause):
     assert choose(compute002=answer).pulling == {"compute003": "compute001"}
     assert any("compute002" in line and cause in line for line in log.messages)
+
+
+@pytest.mark.parametrize(("python", "installable"), [("3.9", False), ("3.99", True)])
+def test_unsupported_python_is_announced_once_with_a_working_combination(choose, python, installable):
+    events = []
+    for _ in range(2):
+        assert choose(MIN_BATCH, "auto", events.append, every={"python": python}) is None
+    (notice,) = events
+    assert isinstance(notice, Notice)
+    assert all(text in str(notice) for text in (f"not {python}", *list_python_versions()))
+    assert (f"ElastiCluster with Python {python}" in str(notice)) is installable
 
 
 def test_wrong_clock_on_the_local_host_does_not_prevent_pull_mode(choose):
