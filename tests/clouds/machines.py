@@ -86,6 +86,7 @@ class Machines:
         prefix: name prefix for Docker resources.
         subnet: private CIDR block, whose first address is the gateway; empty to pick a free one.
         flavor: container size, as a Docker provider flavor.
+        image: an image to use instead of Debian 13 with Slurm.
 
     Attributes:
         subnet: private CIDR block.
@@ -93,12 +94,12 @@ class Machines:
         environment: variables for ``/etc/environment`` in the containers that are created from now on.
     """
 
-    def __init__(self, prefix: str, subnet: str = "", flavor: str = "1cpu-1ram") -> None:
+    def __init__(self, prefix: str, subnet: str = "", flavor: str = "1cpu-1ram", image: str = "") -> None:
         self._shared = Tags(uuid=new_uuid(), name=prefix, template="", owner="tests", created="0")
         self._flavor = parse_flavor(flavor, {})
         self._engine = Engine()
         self._api = docker.from_env(timeout=120).api
-        self._image = images.ensure(self._engine, slurm_image(self._api))
+        self._image = images.ensure(self._engine, image or slurm_image(self._api))
         self._labels = {LABEL: prefix}
         self.environment: dict[str, str] = {}
         self._present: dict[str, Wanted] = {}

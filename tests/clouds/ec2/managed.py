@@ -48,8 +48,8 @@ class ManagedEc2:
 
 
 @contextmanager
-def managed_cloud(prefix: str) -> Iterator[ManagedEc2]:
-    with Machines(prefix) as machines:
+def managed_cloud(prefix: str, image: str = "") -> Iterator[ManagedEc2]:
+    with Machines(prefix, image=image) as machines:
         gateway = str(ipaddress.ip_network(machines.subnet)[1])
         with Ec2Server(host=gateway, public=machines.public, vpc=machines.subnet) as server:
             machines.environment["AWS_EC2_METADATA_SERVICE_ENDPOINT"] = server.url

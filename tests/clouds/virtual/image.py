@@ -69,7 +69,11 @@ RUN mkdir -p /etc/initramfs-tools/conf.d && mv /root/initramfs /etc/initramfs-to
 
 
 def disk(
-    client: APIClient, release: str = "trixie", packages: Sequence[str] = SLURM, lacking: Sequence[str] = ()
+    client: APIClient,
+    release: str = "trixie",
+    packages: Sequence[str] = SLURM,
+    lacking: Sequence[str] = (),
+    steps: str = "",
 ) -> Path:
     """Return a folder with ``disk``, ``kernel`` and ``initrd``; they are made once, and kept.
 
@@ -78,17 +82,21 @@ def disk(
         release: name of a release of Debian.
         packages: what to install besides what images of clouds have.
         lacking: patterns of files that the image is not to have.
+        steps: further lines for the end of the Dockerfile.
     """
-    recipe = RECIPE.format(
-        base=bare_image(client, release),
-        packages=" ".join((*MACHINE, *packages)),
-        generators=" ".join(GENERATORS),
-    )
-    if release == "forky":  # there, netplan starts no network by itself
-        recipe += "RUN systemctl -q enable systemd-networkd\n"
+    recipe = build_recipe(bare_image(client, release), release, packages)
     if lacking:
         recipe += f"RUN rm {' '.join(lacking)}\n"
-    return build_disk(client, release, recipe, _format)
+    return build_disk(client, release, recipe + steps, format_disk)
+
+
+def build_recipe(base: str, release: str, packages: Sequence[str]) -> str:
+    """Return the Dockerfile that makes a container image bootable."""
+    names = " ".join((*MACHINE, *packages))
+    recipe = RECIPE.format(base=base, packages=names, generators=" ".join(GENERATORS))
+    if release == "forky":  # there, netplan starts no network by itself
+        recipe += "RUN systemctl -q enable systemd-networkd\n"
+    return recipe
 
 
 def build_disk(client: APIClient, prefix: str, recipe: str, write: Callable[[Path, Path], None]) -> Path:
@@ -101,7 +109,7 @@ def build_disk(client: APIClient, prefix: str, recipe: str, write: Callable[[Pat
         return folder
 
 
-def _format(root: Path, disk: Path) -> None:
+def format_disk(root: Path, disk: Path) -> None:
     subprocess.run(["mke2fs", "-q", "-t", "ext4", "-d", root, disk, SIZE], check=True)
 
 

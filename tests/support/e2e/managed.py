@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.clouds.template import ON_MACHINES
-from tests.support.e2e.python_index import locked_index
+from tests.support.e2e.python_index import PYTHON, locked_index
 from tests.support.fork_server import run_cli
 
 from elasticluster.cluster._managed import layout
@@ -133,13 +133,18 @@ class ManagedCluster:
 
 
 @contextmanager
-def managed_cluster(cloud_name: str, home: Path) -> Iterator[ManagedCluster]:
-    """Run a test cloud and a package index for its nodes, and write a template. Nothing is started."""
+def managed_cluster(
+    cloud_name: str, home: Path, python: str = PYTHON, **options: str
+) -> Iterator[ManagedCluster]:
+    """Run a test cloud and a package index for its nodes, and write a template. Nothing is started.
+
+    `python` is the nodes' version, and `options` go to the cloud's ``managed_cloud``.
+    """
     module = importlib.import_module(f"tests.clouds.{cloud_name}.managed")
-    with module.managed_cloud(f"ec-test-managed-{cloud_name}-{os.getpid()}") as cloud:
+    with module.managed_cloud(f"ec-test-managed-{cloud_name}-{os.getpid()}", **options) as cloud:
         gateway = str(ipaddress.ip_network(cloud.machines.subnet)[1])
         extra = EXTRAS[cloud.sections["cloud"]["provider"]][1]
-        with locked_index(gateway, LOCKS / f"{extra}.txt") as index:
+        with locked_index(gateway, LOCKS / f"{extra}.txt", python) as index:
             cloud.machines.environment |= {"PIP_INDEX_URL": index, "PIP_TRUSTED_HOST": gateway}
             cluster = ManagedCluster(cloud, home)
             cluster.configure()
