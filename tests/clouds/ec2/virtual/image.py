@@ -28,6 +28,16 @@ PACKAGES = """
 _AS_OFFICIAL = {
     "/etc/fstab": f"LABEL={ROOT_LABEL} / ext4 rw,errors=remount-ro,noinit_itable 0 1",
     "/etc/systemd/timesyncd.conf.d/ec2.conf": f"[Time]\nFallbackNTP={TIME_SERVER}",
+    "/etc/apt/sources.list.d/debian.sources": """\
+Types: deb
+URIs: mirror+file:///etc/apt/mirrors/debian.list
+Suites: trixie trixie-updates
+Components: main
+
+Types: deb
+URIs: mirror+file:///etc/apt/mirrors/debian-security.list
+Suites: trixie-security
+Components: main""",
     "/etc/cloud/cloud.cfg.d/01_ec2.cfg": f"""\
 apt: {{generate_mirrorlists: true}}
 system_info:
