@@ -47,6 +47,7 @@ GROUPS = [
     ("unit", ["unit/*"]),
     ("smoke", _select_e2e("local_slurm")),
     ("rehearsal", _select_e2e("rehearsal")),
+    ("ubuntu", _select_e2e("*ubuntu", "managed_pull")),
     ("vm", _VIRTUAL_MACHINES),
     ("hadoop", _select_e2e("hadoop*", "spark*")),
     ("slurm", _select_e2e("slurm*", "pbs", "members", "trust")),
@@ -77,7 +78,7 @@ GROUPS = [
 
 # Any group may contain `full` tests. Its other tests are all at one level: `integration`, except in these.
 DEFAULT_GROUPS = {"unit", "smoke", "released", "contract", "scenario"}
-FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres", "rehearsal"}
+FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "postgres", "rehearsal", "ubuntu"}
 
 # A full run records `scripts/lint` like a group.
 STATIC_CHECKS = "lint"
