@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import IO
 
+from elasticluster._util.host import flush_drive_cache
 from elasticluster.exceptions import StateError
 
 _HINTS = {
@@ -56,6 +57,7 @@ def write_private(path: Path, data: bytes) -> None:
                 file.write(data)
                 file.flush()
                 os.fsync(file.fileno())
+                flush_drive_cache(file.fileno())
             temporary.replace(path)
         except OSError:
             with contextlib.suppress(OSError):
@@ -89,5 +91,6 @@ def sync_directory(path: Path) -> None:
     descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
     try:
         os.fsync(descriptor)
+        flush_drive_cache(descriptor)
     finally:
         os.close(descriptor)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
@@ -11,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from elasticluster._util.hints import CommandLine
+from elasticluster._util.host import has_display
 from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import ClusterNotFound, ReadinessError, UsageError
 from elasticluster.model import NodeState
@@ -192,13 +192,6 @@ def _open_browser(url: str, *, secret: bool) -> Iterator[None]:
         file.flush()
         webbrowser.open(Path(file.name).as_uri())
         yield
-
-
-def has_display() -> bool:
-    """Return whether a graphical browser can start. macOS sets neither display variable."""
-    if sys.platform == "darwin" and "SSH_CONNECTION" not in os.environ:
-        return True
-    return bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
 
 
 def _find_free_port(requested: int, default: int) -> int:

@@ -7,11 +7,11 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from elasticluster._util.host import get_ansible_environment
 from elasticluster._util.openssh import ENVIRONMENT
 from elasticluster._util.socket_directory import SOCKETS, SocketDirectory
 from elasticluster._util.subprocesses import child
@@ -286,6 +286,7 @@ def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, s
         **defaults,
         **_FIXED_SETTINGS,
         **inherited,
+        **get_ansible_environment(),
         **({} if keeps_strategy else {"ANSIBLE_STRATEGY": select_strategy()}),
         "ANSIBLE_CONFIG": _find_config_file(run_dir),
         **overrides,
@@ -303,8 +304,6 @@ def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, s
         # Runs that shared this directory would close each other's connections.
         "ANSIBLE_SSH_CONTROL_PATH_DIR": str(run_dir / SOCKETS),
         "ANSIBLE_LOCAL_TEMP": str(run_dir / "tmp"),
-        # Ansible requires UTF-8, and macOS has no C.UTF-8 locale.
-        "LC_ALL": "en_US.UTF-8" if sys.platform == "darwin" else "C.UTF-8",
     }
 
 

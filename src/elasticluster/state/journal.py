@@ -15,6 +15,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from elasticluster._util.files import file_errors, normalize_text, open_private, sync_directory
+from elasticluster._util.host import flush_drive_cache
 from elasticluster.model import Json
 from elasticluster.state.checks import check_owner
 from elasticluster.state.codec import corrupt
@@ -47,6 +48,7 @@ class Writer:
             file.write(_encode_line({"generation": generation, "nodes": list(nodes)}))
             file.flush()
             os.fsync(file.fileno())
+            flush_drive_cache(file.fileno())
             if new:
                 sync_directory(path.parent)
             self._last_signature = _stat_signature(os.fstat(file.fileno()))

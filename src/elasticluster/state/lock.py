@@ -18,7 +18,6 @@ import itertools
 import json
 import os
 import shlex
-import subprocess
 import sys
 import threading
 import time
@@ -29,6 +28,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
+from elasticluster._util import host
 from elasticluster._util.files import file_errors, make_private_directory
 from elasticluster._util.subprocesses import inherit_fd, uninherit_fd
 from elasticluster.exceptions import ClusterLocked, StateError
@@ -169,16 +169,8 @@ def _identify_kernel() -> str:
 
     Unlike a host name, it does not change with the network, and other computers do not have it too.
     """
-    try:
-        if sys.platform == "darwin":
-            query = ["/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"]
-            identity = subprocess.run(query, capture_output=True, check=True).stdout
-        else:
-            identity = Path("/proc/sys/kernel/random/boot_id").read_bytes()
-            identity += bytes(Path("/proc/self/ns/pid").readlink())
-    except (OSError, subprocess.CalledProcessError):
-        return ""
-    return hashlib.sha256(identity).hexdigest()[:8]
+    identity = host.read_boot_id()
+    return hashlib.sha256(identity).hexdigest()[:8] if identity else ""
 
 
 def _is_local(holder: Mapping[str, Any]) -> bool:

@@ -4,28 +4,26 @@ from __future__ import annotations
 
 import contextlib
 import math
-import os
 import shutil
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
+from elasticluster._util import host
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.exceptions import CapacityError, FlavorError, QuotaError, UnsupportedError
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.flavors import Flavor
-from elasticluster.providers.docker.node import FUSE
+from elasticluster.providers.docker.node import NO_FUSE
 
-INOTIFY_LIMIT = Path("/proc/sys/fs/inotify/max_user_instances")
 _INOTIFY_PER_NODE = 4.5  # measured with Debian 12 and 13: 128 are enough for 28 nodes
 _INOTIFY_STEP = 8192
 _GIB = 2**30
 _MIN_DISK = 2 * _GIB  # a node image and what a few nodes install
 
 
-def check_host(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> None:
-    """Check that the engine and its host can run the requested nodes."""
+def check_host(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> bool:
+    """Check that the engine and its host can run the requested nodes. Return whether it may have FUSE."""
     with engine.use(Action("ask container engine about itself", "query the container engine")) as api:
         info: Mapping[str, Any] = api.info()
     if info.get("OSType") != "linux":
@@ -43,14 +41,16 @@ def check_host(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: in
                 f"{' and '.join(missing)} usage, so nodes may exceed their flavor's limits."
             )
         )
-    if info.get("KernelVersion") != os.uname().release:
-        return  # the engine runs in a VM, so this host's limits do not apply
+    if not host.runs_kernel(str(info.get("KernelVersion"))):
+        return True  # this host's limits and devices do not apply to the engine's VM
     directory = str(info["DockerRootDir"])
-    check_inotify(int(INOTIFY_LIMIT.read_text()), wanted, present)
+    if (limit := host.read_inotify_limit()) is not None:
+        check_inotify(limit, wanted, present)
     with contextlib.suppress(OSError):  # if unreadable, rely on the engine to report a full disk
         check_disk(directory, shutil.disk_usage(directory).free)
-    if not FUSE.exists():
-        tell(Notice(f"{FUSE} not found: FUSE file systems (GlusterFS, sshfs) will not work on nodes."))
+    if not (has_fuse := host.has_fuse()):
+        tell(Notice(NO_FUSE))
+    return has_fuse
 
 
 def check_flavor(flavor: Flavor, cpus: float, memory: int) -> None:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import socket
-import sys
 import weakref
 from collections.abc import Callable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
+from elasticluster._util.host import is_macos
 from elasticluster.exceptions import (
     CapacityError,
     CloudProviderError,
@@ -121,7 +121,7 @@ class Engine(CloudClient["APIClient"]):
             socket_hint = f"The socket belongs to another user. Fix its permissions, or {remedy}."
             raise CredentialsError(
                 f"Permission denied for the container engine at {url}.",
-                hint=socket_hint if remedy else group_hint,
+                hint=socket_hint if remedy else _build_start_hint("", group_hint),
             ) from exc
         except OSError as exc:
             raise CloudProviderError(
@@ -177,7 +177,7 @@ def call_ignoring_not_found(call: Callable[..., object], *args: Any, **kwargs: A
 def _build_start_hint(remedy: str, advice: str) -> str:
     if remedy:
         return f"Start it, or {remedy} to use the default engine."
-    return advice if sys.platform == "linux" else "Install Docker Desktop, or start it."
+    return "Install Docker Desktop, or start it." if is_macos() else advice
 
 
 def _probe(endpoint: address.Address) -> None:

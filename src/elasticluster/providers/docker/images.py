@@ -18,6 +18,7 @@ from importlib.resources import files
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.host import contains_mounts
 from elasticluster._util.subprocesses import child
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.exceptions import CloudProviderError, ImageError
@@ -86,7 +87,7 @@ def _hold_build_lock(engine: Engine, tell: Listener) -> Iterator[None]:
             if not engine.wait_until(lambda: _try_lock(directory), _BUILD_TIMEOUT, interval=0.5):
                 raise ImageError(
                     f"Another command has been building a node image for {_BUILD_TIMEOUT // 60} minutes.",
-                    hint=f"Find the process that holds the lock with `fuser -v {_TMP}`, stop it if it is "
+                    hint=f"Find the process that holds the lock with `fuser {_TMP}`, stop it if it is "
                     "stuck, then retry.",
                 )
         yield
@@ -110,15 +111,9 @@ def _remove_stale_builds(parent: Path) -> None:
             if (
                 status.st_uid == os.getuid()
                 and stat.S_ISDIR(status.st_mode)
-                and not _contains_mounts(directory)
+                and not contains_mounts(directory)  # which would make it unsafe to delete
             ):
                 shutil.rmtree(directory, ignore_errors=True)
-
-
-def _contains_mounts(directory: Path) -> bool:
-    """Return whether a directory contains a mount point, which makes it unsafe to delete."""
-    mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace").splitlines()
-    return any(Path(line.split()[1]).is_relative_to(directory) for line in mounts)
 
 
 def _build_tag(image_id: str, *content: str) -> str:

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util import host
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import InstanceRequest, Tags
 from elasticluster.naming import object_name
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from docker import APIClient
 
 FUSE = Path("/dev/fuse")
+NO_FUSE = f"The container engine has no {FUSE}, so nodes cannot mount buckets, GlusterFS or sshfs (FUSE)."
 STATE_DIR = "/var/lib/elasticluster"
 """Directory on a node with a subdirectory per instance ID; see ``first-boot.sh``."""
 
@@ -90,9 +92,9 @@ def _host_config(api: APIClient, flavor: Flavor, shared: Tags, mounts: Mapping[s
         binds={name: {"bind": path, "mode": "rw"} for path, name in mounts.items()},
         tmpfs={"/run": f"mode=755,size={flavor.memory // 2}", "/run/lock": "mode=1777,size=5m"},
         cap_add=_CAPABILITIES,
-        security_opt=["seccomp=unconfined", "apparmor=unconfined"],
+        security_opt=["seccomp=unconfined", "apparmor=unconfined", "label=disable"],
         cgroupns="private",
-        devices=[f"{FUSE}:{FUSE}:rwm"] if FUSE.exists() else [],
+        devices=[f"{FUSE}:{FUSE}:rwm"],
         nano_cpus=int(flavor.cpus * 1_000_000_000),
         mem_limit=flavor.memory,
         memswap_limit=flavor.memory,
@@ -122,13 +124,5 @@ def bridge_options(system: Path = Path("/")) -> dict[str, str]:
 
     Cloud VMs often have a lower MTU, and a mismatch makes downloads hang in containers.
     """
-    try:
-        routes = [line.split() for line in (system / "proc/net/route").read_text().splitlines()[1:]]
-        sizes = [
-            int((system / "sys/class/net" / interface / "mtu").read_text())
-            for interface, destination, *_ in routes
-            if destination == "00000000"
-        ]
-    except (OSError, ValueError):  # macOS has no such files
-        return {}
-    return {_MTU: str(min(sizes))} if sizes and min(sizes) < _DEFAULT_MTU else {}
+    mtu = host.read_default_mtu(system)
+    return {_MTU: str(mtu)} if mtu and mtu < _DEFAULT_MTU else {}

@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.forks import ThreadLock
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener
 from elasticluster.engine.evidence import WITHOUT_SUDO
@@ -57,6 +58,8 @@ WORKERS = 4
 _CONSOLE_LINES = 100
 _STOP_TIMEOUT = 30  # seconds to shut down before the container is killed
 _REMOVAL_TIMEOUT = 60  # seconds to wait for a removal that is already in progress
+
+_fuse_lock = ThreadLock()  # for one warning, however many nodes are starting
 
 
 class DockerProvider(CommonCloudProvider):
@@ -109,6 +112,7 @@ class DockerProvider(CommonCloudProvider):
         self._shared_tags: dict[str, Tags] = {}  # tags of each cluster's network and /home volume
         self._resumed: set[str] = set()
         self._account: str | None = None
+        self._has_fuse = True  # until the preflight check or the engine shows otherwise
 
     def account(self) -> str:
         """Return the engine's ID, or an empty string for Podman, whose ID changes on every call."""
@@ -129,7 +133,7 @@ class DockerProvider(CommonCloudProvider):
         running = sum(instance.state is InstanceState.RUNNING for instance in self.list_instances())
         requested = sum(len(request.names) for request in requests)
         if requested:
-            checks.check_host(self._engine, sizes, requested, running, tell)
+            self._has_fuse &= checks.check_host(self._engine, sizes, requested, running, tell)
 
     def provide_images(self, requests: Sequence[InstanceRequest], tell: Listener) -> None:
         for image_id in dict.fromkeys(request.spec.image_id for request in requests if not request.image):
@@ -266,6 +270,22 @@ class DockerProvider(CommonCloudProvider):
         return self._launch(request, name, flavor, images.ensure(self._engine, request.spec.image_id))
 
     def _launch(self, request: InstanceRequest, name: str, flavor: Flavor, image: str) -> Instance:
+        """Launch a container with a FUSE device if the engine has one, which only trying reveals."""
+        if self._has_fuse:
+            try:
+                return self._run_container(request, name, flavor, image, fuse=True)
+            except InstanceError as error:
+                if str(node.FUSE) not in error.message:
+                    raise
+            with _fuse_lock:
+                if self._has_fuse:
+                    log.warning(node.NO_FUSE)
+                self._has_fuse = False
+        return self._run_container(request, name, flavor, image, fuse=False)
+
+    def _run_container(
+        self, request: InstanceRequest, name: str, flavor: Flavor, image: str, *, fuse: bool
+    ) -> Instance:
         """Create and start a container. Idempotent for the same request token."""
         tags = replace(request.tags, node=name, batch=request.token)
         with self._engine.use(
@@ -274,6 +294,8 @@ class DockerProvider(CommonCloudProvider):
             shared = self._shared_tags.get(tags.uuid, tags)
             mounts = self._mounts.get(tags.uuid, {"/home": node.volume_name(shared)})
             options = node.container_options(api, image, flavor, tags, shared, mounts)
+            if not fuse:
+                del options["host_config"]["Devices"]
             container = _create_or_find(api, options, tags)
             if container.state is InstanceState.RUNNING:
                 return container

@@ -9,6 +9,7 @@ import pytest
 from tests.clouds.assertions import assert_mentions
 from tests.support.fakes import FakeClock
 
+from elasticluster._util.host import contains_mounts
 from elasticluster.engine.events import Event, Notice, ignore
 from elasticluster.exceptions import ImageError
 from elasticluster.providers.docker import images
@@ -46,7 +47,7 @@ def test_waiting_for_the_build_lock_times_out() -> None:
         images._hold_build_lock(impatient, ignore),
     ):
         pass
-    assert_mentions(str(caught.value), "20", "fuser -v /var/tmp")
+    assert_mentions(str(caught.value), "20", "fuser /var/tmp")
 
 
 def test_cleanup_removes_only_stale_build_directories(tmp_path: Path) -> None:
@@ -70,8 +71,8 @@ def test_cleanup_removes_only_stale_build_directories(tmp_path: Path) -> None:
 
 
 def test_mounts_inside_a_directory_are_detected(tmp_path: Path) -> None:
-    assert images._contains_mounts(Path("/"))
-    assert not images._contains_mounts(tmp_path)
+    assert contains_mounts(Path("/"))
+    assert not contains_mounts(tmp_path)
 
 
 def test_image_name_is_valid_and_depends_on_content() -> None:
