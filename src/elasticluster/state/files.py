@@ -5,16 +5,20 @@ Every store keeps these files on disk, because other programs need to read them.
 
 from __future__ import annotations
 
+import os
 import weakref
+from collections.abc import Callable, Collection
 from functools import cached_property
 from pathlib import Path
 
 from elasticluster._util.files import file_errors, make_private_directory, sync_directory
 from elasticluster._util.forks import ThreadLock
+from elasticluster.exceptions import ClusterConflict
 from elasticluster.model import ClusterRecord, KeyPair
 from elasticluster.naming import check_cluster_name
 from elasticluster.state import keys
 from elasticluster.state.checks import check_file
+from elasticluster.state.directory import SUFFIXES
 
 KNOWN_HOSTS = ".known_hosts"
 TRACE = ".trace.jsonl"
@@ -57,6 +61,21 @@ class ClusterFiles:
 
     def check_upgrade(self, cluster: ClusterRecord) -> None:
         """Do nothing: only stores that processes share need this check."""
+
+    def reject_alias(self, name: str, list_stored: Callable[[], Collection[str]]) -> None:
+        """Reject a new name that would open another cluster's files, because the file system ignores case."""
+        suffixes = (*SUFFIXES.values(), KEY, KNOWN_HOSTS)
+        paths = [path for suffix in suffixes if os.path.lexists(path := self.file(name, suffix))]
+        with file_errors("read", self.path):
+            if not paths or {path.name for path in paths} <= {path.name for path in self.path.iterdir()}:
+                return
+        stored = list_stored()
+        for other in stored if name not in stored else ():
+            if other.lower() == name.lower():
+                raise ClusterConflict(
+                    f"`{name}` differs from cluster `{other}` only in case, which {self.path} ignores.",
+                    hint=f"If you mean that cluster, write `{other}`. Otherwise, choose another name.",
+                )
 
     def known_hosts_path(self, name: str) -> str:
         return str(self.file(name, KNOWN_HOSTS))

@@ -97,6 +97,7 @@ class SqlStore(ClusterFiles):
         return record
 
     def save(self, cluster: ClusterRecord) -> None:
+        self.reject_alias(cluster.name, self.names)
         document = codec.encode(cluster)
         with self._database.begin_write(check_cluster_name(cluster.name), self._lock_timeout) as connection:
             self._check_overwrite(connection, cluster)
@@ -112,7 +113,7 @@ class SqlStore(ClusterFiles):
 
     def delete(self, name: str) -> None:
         """Delete a cluster. The rows are deleted last, so an interrupted call can be retried."""
-        check_cluster_name(name)
+        self.reject_alias(name, self.names)
         with self._database.begin_read() as connection:
             if connection is None:
                 self.delete_files(name)
@@ -122,6 +123,7 @@ class SqlStore(ClusterFiles):
             _delete_rows(connection, name)
 
     def lock(self, name: str) -> AbstractContextManager[Any]:
+        self.reject_alias(name, self.names)
         return self._database.lock(check_cluster_name(name))
 
     def check_upgrade(self, cluster: ClusterRecord) -> None:

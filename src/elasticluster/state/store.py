@@ -190,6 +190,7 @@ class DiskStore(ClusterFiles):
         """
         path = self.file(name, _LOCK)
         if not is_held(path):
+            self.reject_alias(name, self.names)
             self._journals.pop(name, None)  # another process may have written to it
         return process_lock(path, name, lambda: bool(self._snapshots.stat_files(name)))
 
@@ -301,6 +302,7 @@ class DiskStore(ClusterFiles):
         document = snapshot.document | {"cluster": {**cluster, "nodes": nodes}}
         record = codec.decode(document, source)
         if record.name != name:
+            self.reject_alias(name, self.names)
             raise StateError(
                 f"{source} contains cluster `{printable(record.name)}`, not `{name}`.",
                 hint="Rename this file and the cluster's other files back to their original names.",
