@@ -123,7 +123,7 @@ class Copier:
         pending, skipped = first.entries, dict.fromkeys(first.omissions.vanished, "")
         done: set[Entry] = set()
         for _ in range(_PASSES):
-            skips = self._copy_entries(pending, target, single=first.single)
+            skips = self._copy_entries(_add_aliases(pending, listing), target, single=first.single)
             done.update(entry for entry in pending if entry.path not in skips)
             skipped.update(skips)
             if self._has_transferred or skipped:
@@ -349,6 +349,14 @@ class Copier:
         except OSError as error:
             reason = printable(copier.describe_error(error))
             raise _create_error(f"The copy failed: {reason}", self._get_exit_code()) from error
+
+
+def _add_aliases(pending: Mapping[Entry, str], listing: Listing) -> Mapping[Entry, str]:
+    """Add the copied entries that a pending one might replace, so that the receiver can reject it."""
+    if len(pending) == len(listing.entries):
+        return pending
+    paths = {copier.fold_path(entry.path) for entry in pending}
+    return {entry: base for entry, base in listing.entries.items() if copier.fold_path(entry.path) in paths}
 
 
 def check_local_sources(sources: Sequence[str]) -> None:

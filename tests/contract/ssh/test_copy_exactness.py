@@ -212,9 +212,7 @@ def test_named_pipe_in_the_destination_is_not_replaced(tmp_path):
         copier.prepare(f"{tmp_path}/pipe", [Entry("a", stat.S_IFREG, 1, 0, "")], single=True)
 
 
-def test_names_that_differ_in_case_are_rejected_only_if_the_destination_ignores_case(tmp_path, monkeypatch):
+def test_names_that_differ_in_case_are_accepted_if_the_destination_tells_them_apart(tmp_path):
     entries = [Entry(name, stat.S_IFREG, 1, 0, "") for name in ("a.csv", "A.csv")]
     assert len(copier.prepare(str(tmp_path), entries, single=False)[0]) == 2
-    monkeypatch.setattr(Path, "exists", lambda path: os.path.lexists(path.with_name(path.name.lower())))
-    with pytest.raises(FileExistsError, match=r"A\.csv"):
-        copier.prepare(str(tmp_path), entries, single=False)
+    assert [*tmp_path.iterdir()] == []

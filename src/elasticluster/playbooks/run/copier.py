@@ -97,17 +97,38 @@ def _reject_unless_replaceable(path: Path) -> None:
         raise OSError(errno.EINVAL, "A file cannot replace this device, socket or named pipe", str(path))
 
 
+def fold_path(path: str) -> str:
+    """Return the same key for all paths that some file system treats as one, and for a few more."""
+    folded = unicodedata.normalize("NFD", unicodedata.normalize("NFD", path).upper().casefold())
+    return "/".join(name.rstrip(". ") for name in folded.split("/"))  # Windows drops these
+
+
 def _reject_aliases(root: Path, entries: Sequence[Entry]) -> None:
     """Reject two names that the destination's file system treats as one, as on macOS."""
-    seen: dict[str, Entry] = {}
+    groups: dict[str, list[Entry]] = {}
     for entry in entries:
-        other = seen.setdefault(unicodedata.normalize("NFD", entry.path).casefold(), entry)
-        if other is not entry and not (stat.S_ISDIR(entry.mode) and stat.S_ISDIR(other.mode)):
-            with tempfile.TemporaryDirectory(prefix=_PARTIAL, dir=root) as probe:
-                Path(probe, other.path).mkdir(parents=True)
-                if Path(probe, entry.path).exists():
-                    problem = f"It would replace {other.path}, because the destination ignores case"
-                    raise OSError(errno.EEXIST, problem, entry.path)
+        groups.setdefault(fold_path(entry.path), []).append(entry)
+    for group in groups.values():
+        if len(group) > 1 and not all(stat.S_ISDIR(entry.mode) for entry in group):
+            _probe_aliases(root, group)
+
+
+def _probe_aliases(directory: Path, group: Sequence[Entry]) -> None:
+    """Try the names in their deepest existing directory, which may be on another file system."""
+    for name in Path(os.path.commonpath([entry.path for entry in group])).parts:
+        if (directory / name).is_symlink() or not (directory / name).is_dir():
+            break
+        directory /= name
+    with tempfile.TemporaryDirectory(prefix=_PARTIAL, dir=directory) as probe:
+        for index, entry in enumerate(group):
+            path = Path(probe, entry.path)
+            if not path.exists():
+                (path / str(index)).mkdir(parents=True)
+                continue
+            other = group[int(next(path.iterdir()).name)]
+            if not (stat.S_ISDIR(entry.mode) and stat.S_ISDIR(other.mode)):
+                problem = f"It would replace {other.path}, because the destination treats both names as one"
+                raise OSError(errno.EEXIST, f"{problem}. Rename or exclude one of them.", entry.path)
 
 
 def _create_tree(root: Path, entries: Sequence[Entry]) -> dict[str, str]:

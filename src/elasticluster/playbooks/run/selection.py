@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from elasticluster.playbooks.run.spelling import compose
 from elasticluster.playbooks.run.tree import Entry, has_vanished, is_special, scan
 
 
@@ -23,7 +24,7 @@ class Rule(NamedTuple):
     only_directories: bool
 
     def matches(self, name: Path, path: Path) -> bool:
-        match = re.search(self.regex, str(name), re.DOTALL)
+        match = re.search(compose(self.regex), compose(str(name)), re.DOTALL)
         if not match or any(match.groups()):
             return False
         return not self.only_directories or os.path.isdir(path)  # noqa: PTH112 - never raises

@@ -10,6 +10,7 @@ import contextlib
 import errno
 import os
 import re
+import unicodedata
 from collections.abc import Iterator, Mapping
 
 _MAX_ALTERNATIVES = 100_000
@@ -114,8 +115,8 @@ class Expander:
             yield from self._glob(head, rest) if rest[:1] == ["**"] else self._glob_recursively(head, rest)
             return
         if _has_wildcard(part):
-            regex = self._compile(part)
-            names = [name for name in self._list(head) if regex.fullmatch(name)]
+            exact, composed = self._compile(part), self._compile(compose(part))
+            names = [n for n in self._list(head) if exact.fullmatch(n) or composed.fullmatch(compose(n))]
         else:
             names = [self._substitute(part)]
         for name in names:
@@ -160,6 +161,11 @@ class Expander:
             else:
                 regex += {"*": ".*", "?": "."}.get(token[0][0]) or _translate_bracket(token[0][1:-1])
         return re.compile(regex, re.DOTALL)
+
+
+def compose(text: str) -> str:
+    """Join letters and their accents, as a keyboard does. Finder stores them apart."""
+    return unicodedata.normalize("NFC", text)
 
 
 def _has_wildcard(text: str) -> bool:
