@@ -285,6 +285,8 @@ class Machines:
         endpoint = self._api.create_endpoint_config(ipv4_address=wanted.private_ip)
         options["networking_config"] = {"EndpointsConfig": {self._networks[0]: endpoint}}
         options["host_config"]["PortBindings"] = {}
+        if not node.FUSE.exists():
+            del options["host_config"]["Devices"]
         *shell, init = options["entrypoint"]
         options["entrypoint"] = [*shell, _OWN_FILES + init]
         options["labels"] = self._labels
