@@ -93,6 +93,7 @@ def test_start_killed_at_any_point_ends_with_one_formatted_volume(world):
 
 
 def test_volume_survives_renaming_the_host_and_user(world, monkeypatch):
+    monkeypatch.setattr("elasticluster._util.host.read_machine_id", lambda: "1")  # containers have none
     world.ok("start a")
     stop(world)
     monkeypatch.setattr(socket, "gethostname", lambda: "renamed")

@@ -10,7 +10,7 @@ from elasticluster.cli import render
 from elasticluster.cli.command import Command, add_cloud_option, say
 from elasticluster.cli.data import print_json
 from elasticluster.cli.start import frontend_name
-from elasticluster.exceptions import CloudProviderError, ElastiClusterError, TemplateNotFound
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError, TemplateNotFound, UsageError
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
@@ -136,21 +136,34 @@ class Adopt(Command):
     name = "adopt"
     description = (
         "Find a cluster on the configured clouds by its tags and rebuild its record. The cluster itself is "
-        "not modified."
+        "not modified. With `--owner`, take back everything that this storage directory created under "
+        "another host name."
     )
     example = "elasticluster adopt slurm"
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", metavar="NAME|UUID", help="Name or UUID of the cluster; see `gc`.")
+        parser.add_argument(
+            "cluster", nargs="?", metavar="NAME|UUID", help="Name or UUID of the cluster; see `gc`."
+        )
+        parser.add_argument("--owner", help="Become this former owner of the storage directory again.")
         parser.add_argument(
             "-t", "--template", metavar="NAME", help="The cluster's template (default: from its tags)."
         )
         parser.add_argument("-n", "--name", help="New name for the cluster (default: from its tags).")
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
 
+    def pre_run(self) -> None:
+        params = self.params
+        if params.owner is None and params.cluster is None:
+            raise UsageError("Specify a cluster's name or UUID, or `--owner`.")
+        if params.owner is not None and (params.cluster or params.template or params.name):
+            raise UsageError("`--owner` cannot be combined with a cluster, `--template` or `--name`.")
+
     def execute(self) -> int:
         from elasticluster import orphans
 
+        if self.params.owner is not None:
+            return self._adopt_owner(self.params.owner)
         found = orphans.matching(orphans.survey(self.creator), self.params.cluster)
         tags = found.orphan.tags
         if not found.ours:
@@ -173,8 +186,24 @@ class Adopt(Command):
             print(f"{message}\n{self.carry_on(cluster.name)}")
         return 0
 
+    def _adopt_owner(self, owner: str) -> int:
+        repository = self.creator.create_repository()
+        repository.adopt_owner(owner, dry_run=True)
+        if (previous := repository.owner) == owner:
+            print(f"This storage already belongs to {owner}.")
+            return 0
+        say(f"If {owner} is another computer that is still in use, `gc` here would destroy its clusters.")
+        self.confirm("Do you want to take over that owner's clusters, volumes and images?")
+        repository.adopt_owner(owner)
+        print(
+            f"This storage now belongs to {owner}. Anything that it created as {previous} keeps that owner.\n"
+            f"To switch back: {self.line('adopt', '--owner', previous)}"
+        )
+        return 0
+
     def how_to_go_on(self) -> str:
-        return f"Nothing was changed on any cloud. To continue: {self.line('adopt', self.params.cluster)}"
+        subject = [self.params.cluster] if self.params.owner is None else ["--owner", self.params.owner]
+        return f"Nothing was changed on any cloud. To continue: {self.line('adopt', *subject)}"
 
 
 def _format_owner(found: Found) -> str:

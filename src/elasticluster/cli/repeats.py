@@ -11,7 +11,7 @@ _NODE_COUNTS = {"start": "nodes", "resize": "add remove"}
 """Options whose values are combined, by command."""
 
 _REJECTED = {
-    "adopt": "template",
+    "adopt": "template owner",
     "cp": "node",
     "gc": "owner",
     "import": "key",

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import getpass
 import hashlib
 import logging
 import os
-import socket
 import weakref
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
@@ -15,9 +13,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._util.files import write_private
-from elasticluster.exceptions import ClusterNotFound, StateError
+from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import ClusterRecord
+from elasticluster.repository._owner import Ownership
 from elasticluster.state.checks import load_readable
 from elasticluster.state.codec import decode, encode
 from elasticluster.state.directory import SUFFIXES
@@ -113,12 +111,7 @@ class AbstractClusterRepository(ABC):
     @property
     def owner(self) -> str:
         """Owner of new clusters: ``user@host`` and a hash of the machine ID and the storage location."""
-        if self._owner_file:
-            with suppress(OSError, UnicodeDecodeError):
-                pinned = self._owner_file.read_text(encoding="utf-8").strip()
-                if pinned.endswith(f"/{self._location_hash}"):
-                    return pinned
-        return f"{_current_user()}@{socket.gethostname()}/{self._location_hash}"
+        return self._ownership.find(self._list_stored_owners)
 
     def pin_owner(self, owner: str) -> None:
         """Store the owner ID, so that volumes are still found after the host or user is renamed.
@@ -126,21 +119,26 @@ class AbstractClusterRepository(ABC):
         IDs from another machine or location are ignored: if a copy of the storage directory shared the
         original's owner, ``gc`` in one would delete the other's clusters.
         """
-        if self._owner_file and owner.endswith(f"/{self._location_hash}"):
-            with suppress(OSError, StateError):  # a full disk must not prevent `stop`; adoption still works
-                if not self._owner_file.exists():
-                    write_private(self._owner_file, f"{owner}\n".encode())
+        self._ownership.pin(owner)
+
+    def adopt_owner(self, owner: str, *, dry_run: bool = False) -> None:
+        """Switch to an owner ID that this storage location had before, for example under another host name.
+
+        Args:
+            dry_run: only check the ID.
+
+        Raises:
+            UsageError: the ID belongs to another location or machine ID.
+        """
+        self._ownership.adopt(owner, dry_run=dry_run)
 
     @property
-    def _location_hash(self) -> str:
-        return hashlib.sha256(
-            f"{_read_machine_id()}{self.place}".encode(errors="surrogateescape")
-        ).hexdigest()[:8]
-
-    @property
-    def _owner_file(self) -> Path | None:
+    def _ownership(self) -> Ownership:
         directory = getattr(self, "storage_path", None)
-        return Path(directory, f".owner-{self._location_hash}").expanduser() if directory else None
+        return Ownership(self.place, Path(directory).expanduser() if directory else None)
+
+    def _list_stored_owners(self) -> list[str]:
+        return [record.owner for record in load_readable(self.store.names(), self.store.load, _log.debug)]
 
     @property
     def is_shared(self) -> bool:
@@ -351,6 +349,7 @@ class _RepositoryAdapter(ClusterFiles):
             self._repository.delete(self._repository.get(name))
 
     def lock(self, name: str) -> AbstractContextManager[None]:
+        self.reject_alias(name, self.names)
         return nullcontext()
 
 
@@ -376,18 +375,3 @@ def _get_handle(cluster: Cluster) -> Handle:
     from elasticluster.cluster._handle import Handle
 
     return Handle.of(cluster)
-
-
-def _read_machine_id() -> str:
-    """Return the systemd machine ID, or an empty string if there is none."""
-    try:
-        return Path("/etc/machine-id").read_text(encoding="ascii").strip()
-    except (OSError, UnicodeDecodeError):
-        return ""
-
-
-def _current_user() -> str:
-    try:
-        return getpass.getuser()
-    except (KeyError, OSError):  # no entry in the user database, as in some containers
-        return str(os.getuid())
