@@ -147,13 +147,19 @@ def test_docker_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Pat
     assert shell(f"{host} use_engine", DOCKER_HOST="").returncode == os.EX_UNAVAILABLE
 
 
+def applies_here(requirement: Requirement) -> bool:
+    return not requirement.marker or requirement.marker.evaluate()
+
+
 def test_pinned_dev_requirements_satisfy_the_constraints_in_pyproject() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())
     lines = (ROOT / "requirements-dev.txt").read_text().splitlines()
     pins = [Requirement(line) for line in lines if not line.startswith("#")]
-    locked = {pin.name: str(pin.specifier).removeprefix("==") for pin in pins}
+    locked = {pin.name: str(pin.specifier).removeprefix("==") for pin in filter(applies_here, pins)}
     declared = itertools.chain(project["project"]["dependencies"], *project["dependency-groups"].values())
-    for requirement in (Requirement(entry) for entry in declared if isinstance(entry, str)):
+    for requirement in filter(
+        applies_here, (Requirement(entry) for entry in declared if isinstance(entry, str))
+    ):
         version = locked.get(canonicalize_name(requirement.name))
         assert version, f"{requirement} is not locked: run scripts/lock"
         assert version in requirement.specifier, "run scripts/lock"

@@ -248,9 +248,10 @@ def test_requirements_lock_file_pins_tested_versions_with_hashes(extra):
     (untested,) = pins - read_pins((ROOT / "requirements-dev.txt").read_text())
     assert untested[0] == "ansible-core"  # for Python 3.14, which `scripts/test --full ubuntu` runs
     for required in map(Requirement, [*project["dependencies"], *project["optional-dependencies"][extra]]):
-        assert {
-            pin in required.specifier for name, pin in pins if name == canonicalize_name(required.name)
-        } == {True}
+        versions = [pin for name, pin in pins if name == canonicalize_name(required.name)]
+        check = any if required.marker else all  # other platforms get other versions
+        assert versions
+        assert check(pin in required.specifier for pin in versions)
     assert all("--hash=sha256:" in line for line in text.replace("\\\n", "").splitlines() if "==" in line)
     assert "://" not in text
 
