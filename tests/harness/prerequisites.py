@@ -49,6 +49,7 @@ PREREQUISITES = {
         _probe_programs("dnsmasq", "iptables-restore", "ip"),
         "install dnsmasq, iptables and iproute2",
     ),
+    "exfat": (_probe_programs("mkfs.exfat", "mount.exfat-fuse"), "install exfatprogs and exfat-fuse"),
     "faketime": (_probe_programs("faketime"), "install faketime"),
     "iproute": (_probe_programs("ip", "nsenter"), "install iproute2 and util-linux"),
 }
