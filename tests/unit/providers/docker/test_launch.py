@@ -111,6 +111,7 @@ def test_other_errors_do_not_drop_the_fuse_device(engine, launch):
     assert list_devices(engine.created) == [["/dev/fuse"]] * 2
 
 
+@pytest.mark.requires("linux")
 def test_local_engine_without_fuse_is_reported_once_before_nodes_are_created(engine, launch, caplog):
     engine.kernel = os.uname().release
     failures, (notice,) = launch()

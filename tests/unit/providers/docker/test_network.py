@@ -4,6 +4,8 @@ import pytest
 
 from elasticluster.providers.docker.node import bridge_options
 
+pytestmark = pytest.mark.requires("linux")
+
 ROUTES = "Iface\tDestination\tGateway\nens3\t00000000\t0100000A\ndocker0\t000011AC\t00000000\n"
 
 
