@@ -97,12 +97,14 @@ jobs:
           - htcondor
           - jupyter
           - lifecycle
+          - mac
           - openstack
           - packaging
           - slurm
           - ssh
           - vm
           - volumes
+          - wheels
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
