@@ -85,7 +85,7 @@ def test_nodes_boot_from_baked_images(new_user: Any, cloud: Any) -> None:
         assert user.ok("list") == "No clusters found.\n"
         started = user.run("start", "slurm", "-v")
         assert started.stdout.endswith("Your cluster `slurm` is ready!\n"), started.stderr
-        assert read_task_name("packages-debian", "apt") not in started.stderr
+        assert read_task_name("packages-apt", "apt") not in started.stderr
         user.ok("pause", "--yes", "slurm")
         assert user.ok("resume", "slurm").endswith("Your cluster `slurm` is ready!\n")
         assert user.ssh("srun hostname").strip() == "compute001"

@@ -15,7 +15,7 @@ from tests.support.e2e.slurm_template import configure
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
-INSTALLS = read_task_name("packages-debian", "apt")
+INSTALLS = read_task_name("packages-apt", "apt")
 CACHING = "Caching the software"
 SETUP = """
 global_var_slurm_mpi=no

@@ -9,9 +9,9 @@ import yaml
 
 
 def read_task_name(task_file: str, module: str) -> str:
-    """Return the name of the task that uses a module in one of the `common` role's task files."""
+    """Return the name of the first task that uses a module in one of the `common` role's task files."""
     path = files("elasticluster") / f"playbooks/roles/common/tasks/{task_file}.yml"
-    (task,) = (
+    task = next(
         task for task in yaml.safe_load(path.read_text()) if {module, f"ansible.builtin.{module}"} & {*task}
     )
     return str(task["name"])
