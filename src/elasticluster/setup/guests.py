@@ -1,0 +1,106 @@
+"""The variable ``common_guests``: a count, a list of names, or the path of a roster.
+
+A cluster stores the roster's people instead of its path, so that no other computer needs the file. The node
+that serves ``/home`` assigns their account names and UIDs; see ``roles/common/files/guests.py``.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Iterable
+from dataclasses import asdict
+from pathlib import Path
+from urllib.parse import unquote
+
+from elasticluster._util.parsing import quote
+from elasticluster.model import Json
+from elasticluster.setup.roster import Person, Roster, RosterError, decode_roster, parse_roster
+
+GUESTS = "common_guests"
+
+_MAX_GUESTS, _MAX_BYTES = 2000, 2**23
+_EXPECTED = "expected a count such as 30, the path of a roster, or names in brackets such as [ada, alan]"
+_USER_RE = re.compile(r"[a-z][a-z0-9_-]{0,26}")
+
+
+def names_roster(value: Json) -> bool:
+    return isinstance(value, str) and not re.fullmatch(r"|-?\d+|\[.*", value, re.DOTALL)
+
+
+def read_roster(path: Path) -> Roster:
+    """Raise RosterError if the file is invalid, and OSError if it cannot be read."""
+    with path.open("rb") as file:
+        data = file.read(_MAX_BYTES + 1)
+    if len(data) > _MAX_BYTES:
+        raise RosterError(0, f"expected at most {_MAX_BYTES >> 20} MiB")
+    roster = parse_roster(decode_roster(data))
+    if len(roster.people) > _MAX_GUESTS:
+        raise RosterError(0, f"expected at most {_MAX_GUESTS} people, not {len(roster.people)}")
+    return roster
+
+
+def format_people(people: Iterable[Person]) -> str:
+    """Return the variable's stored form, in which no text can be taken for a Jinja template."""
+
+    def escape(text: str) -> str:
+        return re.sub("[{%#]", lambda match: f"%{ord(match[0]):02X}", text)
+
+    entries = [
+        {key: escape(value) for key, value in asdict(person).items() if value and key != "line"}
+        for person in people
+    ]
+    return json.dumps(entries, ensure_ascii=False)
+
+
+def describe_guests(value: Json) -> Json:
+    """Return the stored form as a readable list, and any other value as it is."""
+    try:
+        people = [{key: unquote(text) for key, text in person.items()} for person in json.loads(value)]
+    except (ValueError, TypeError, AttributeError):
+        return value
+    keys = ("name", "email", "login", "id")
+    return [" ".join(person[key] for key in keys if key in person) for person in people]
+
+
+def convert_guests(value: Json) -> list[dict[str, str]]:
+    """Convert any form of the variable to the role's list. Raise ValueError if it is invalid."""
+    if names_roster(value):
+        value = _load(value)
+    if isinstance(value, str):
+        value = _parse_list(value) if value.startswith("[") else int(value or 0)
+    if type(value) is int:
+        if not 0 <= value <= _MAX_GUESTS:
+            raise ValueError(f"expected a count from 0 to {_MAX_GUESTS}")
+        names = (f"guest{number:02}" for number in range(1, value + 1))
+        return [{"user": name, "login": name} for name in names]
+    if not isinstance(value, list | tuple):
+        raise ValueError(_EXPECTED)  # noqa: TRY004 - as for any other invalid value
+    if value and all(isinstance(name, str) for name in value):
+        value = json.loads(format_people(parse_roster("\n".join(value)).people))
+    if not all(isinstance(item, dict) and _USER_RE.fullmatch(str(item.get("user"))) for item in value):
+        raise ValueError(_EXPECTED)
+    return [*value]
+
+
+def _load(path: str) -> str:
+    try:
+        return format_people(read_roster(Path(os.path.expanduser(path))).people)  # noqa: PTH111 - never raises
+    except OSError as error:
+        raise ValueError(f"cannot read {path!r}: {error.strerror}; {_EXPECTED}") from None
+    except RosterError as error:
+        raise ValueError(f"{path}: {error}") from None
+
+
+def _parse_list(text: str) -> Json:
+    import yaml
+
+    try:
+        return json.loads(text)  # the stored form, which YAML would parse far more slowly
+    except ValueError:
+        pass
+    try:
+        return yaml.load(text, yaml.BaseLoader)  # noqa: S506 - it builds only strings, lists and dictionaries
+    except yaml.YAMLError:
+        raise ValueError(f"{_EXPECTED}, not {quote(text)}") from None

@@ -1,0 +1,63 @@
+"""Recognize a roster's header, and what its cells hold."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Sequence
+
+EMAIL_RE = re.compile(r"[^\s@<>(),;:\"]+@[\w-]+(?:\.[\w-]+)+")
+ID_RE = re.compile(r"[A-Za-z]{0,3}\d[\d-]{3,}\d[A-Za-z]?")
+"""A student number. Shorter numbers may be row numbers, which change when the roster is sorted."""
+
+_LETTERS = str.maketrans(
+    {"ß": "ss", "æ": "ae", "œ": "oe", "ø": "o", "đ": "d", "ð": "d", "þ": "th", "ł": "l", "ħ": "h"}
+    | {"\N{LATIN SMALL LETTER DOTLESS I}": "i"}
+)
+_OWNER = "(student|participant|user|your|whatisyour)?s?"
+_HEADINGS = {  # without accents, spaces and punctuation; Moodle's translations are among them
+    "given": (
+        rf"{_OWNER}((first|given|fore)names?|first)|vornamen?|prenoms?|nombres?|nome|voornaam|fornamn|imie"
+    ),
+    "family": (
+        rf"{_OWNER}((last|family|sur)names?|last)|(nach|familien)name|nom(defamille)?|apellidos?"
+        "|cognome|sobrenome|achternaam|efternamn|nazwisko"
+    ),
+    "name": (
+        rf"{_OWNER}(full|display|sortable)?names?|(student|participant|attendee|member|learner)s?"
+        "|vollstandigername|teilnehmer(in|innen)?|nomcomplet|nombrecompleto|naam"
+    ),
+    "email": (
+        r"(?!.*(parent|guardian|teacher|instructor|advisor))"
+        r"(.*email(address|adresse|adres)?|mail(adresse)?|.*courriel|.*correo(electronico)?)"
+    ),
+    "login": (
+        "user(name)?|(sis)?login(id|name)?|netid|account|(benutzer|anmelde)name|kennung|nomdutilisateur"
+        "|(nombrede)?usuario|gebruikersnaam"
+    ),
+    "id": "(student|user|sisuser|orgdefined)?(id|idnumber)|student(number|no)|idnummer|matrikel(nummer|nr)",
+}
+
+
+def fold(text: str) -> str:
+    """Return text in lower case, with Latin letters reduced to ASCII.
+
+    >>> fold("Søren Łukasz Müller")
+    'soren lukasz muller'
+    """
+    decomposed = unicodedata.normalize("NFKD", text).lower().translate(_LETTERS)
+    return "".join(char for char in decomposed if not unicodedata.combining(char))
+
+
+def read_header(cells: Sequence[str]) -> dict[int, str]:
+    """Return the role of each known column by position. The result is empty if the row is not a header."""
+    if any(map(EMAIL_RE.search, cells)):
+        return {}
+    words = [re.sub(r"[\W_]", "", fold(cell)) for cell in cells]
+    roles = {
+        position: role
+        for position, word in enumerate(words)
+        for role, pattern in _HEADINGS.items()
+        if re.fullmatch(pattern, word)
+    }
+    return roles if {*roles.values()} - {"id"} else {}

@@ -1,0 +1,99 @@
+"""Turn a file of unknown encoding and separator into rows of cells."""
+
+from __future__ import annotations
+
+import codecs
+import csv
+import re
+import unicodedata
+from typing import NamedTuple
+
+_SEPARATORS = "\t;|,"  # commas come last, because they also occur in "Lovelace, Ada"
+_WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
+_SAVE_AS = 'save it as "CSV UTF-8"'
+_OTHER_CODE_PAGE_RE = re.compile(rb"[\x80-\xff]{4}")  # no Western European name has such a run
+_INVISIBLE_RE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
+
+
+class RosterError(ValueError):
+    """A roster is unreadable or ambiguous. `line` is 0 if the problem concerns the whole file."""
+
+    def __init__(self, line: int, problem: str) -> None:
+        super().__init__(f"line {line}: {problem}" if line else problem)
+        self.line, self.problem = line, problem
+
+
+class Row(NamedTuple):
+    """A row that is not empty. `line` is where it begins."""
+
+    line: int
+    cells: tuple[str, ...]
+
+    @property
+    def filled(self) -> list[str]:
+        return [*filter(None, self.cells)]
+
+
+def decode_roster(data: bytes) -> str:
+    """Decode UTF-8, UTF-16, Windows-1252, or the Mac Roman of Excel's "CSV (Macintosh)"."""
+    if data.startswith(_WORKBOOK_SIGNATURES):
+        raise RosterError(0, f"this is not a text file: open it in a spreadsheet program, and {_SAVE_AS}")
+    has_mark = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    if has_mark or b"\0" in data:
+        order = "-be" if data[::2].count(0) > data[1::2].count(0) else "-le"
+        try:
+            return data.decode("utf-16" if has_mark else f"utf-16{order}")
+        except UnicodeError:
+            raise RosterError(0, f"unknown encoding: {_SAVE_AS}") from None
+    fallback = "cp1252" if b"\n" in data or b"\r" not in data else "mac-roman"
+    # Line by line, because a late student may have been added with another program.
+    return "\n".join(_decode_line(number, line, fallback) for number, line in enumerate(data.splitlines(), 1))
+
+
+def _decode_line(number: int, line: bytes, fallback: str) -> str:
+    for encoding in ("utf-8",) if _OTHER_CODE_PAGE_RE.search(line) else ("utf-8", fallback):
+        try:
+            return line.decode(encoding)
+        except UnicodeError:
+            continue
+    raise RosterError(number, f"expected UTF-8, UTF-16 or Windows-1252: open the file, and {_SAVE_AS}")
+
+
+def split_rows(text: str) -> list[Row]:
+    """Split a table at the separator that most of its rows have. Lines that begin with ``#`` are comments."""
+    lines = re.split(r"\r\n|\r|\n", _INVISIBLE_RE.sub("", text))
+    declared = re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)  # Excel's convention
+    lines = ["" if re.match(r"#\s*[^\s,;|]", line) else line for line in lines]
+    if declared:
+        return _split(["", *lines[1:]], declared[1])
+    present = [separator for separator in _SEPARATORS if any(separator in line for line in lines)]
+    for separator in present:
+        rows = _split(lines, separator)
+        if 2 * sum(len(row.filled) > 1 for row in rows) >= len(rows):
+            return rows
+    return _split(lines, next(iter(present), ","))
+
+
+def _split(lines: list[str], separator: str) -> list[Row]:
+    reader = csv.reader((f"{line}\n" for line in lines), delimiter=separator, skipinitialspace=True)
+    rows, number = [], 1
+    try:
+        for cells in reader:
+            if any(_spans_rows(cell, separator) for cell in cells):
+                raise RosterError(number, "a quotation mark is not closed")
+            rows.append(Row(number, tuple(map(_clean, cells))))
+            number = reader.line_num + 1
+    except csv.Error as error:
+        raise RosterError(number, f"invalid CSV: {error}") from None
+    return [row for row in rows if row.filled]
+
+
+def _spans_rows(cell: str, separator: str) -> bool:
+    """A cell may have several lines, but one that runs to the end of the file has swallowed other rows."""
+    return cell.endswith("\n") and (separator in cell or cell.count("\n") > 1)
+
+
+def _clean(cell: str) -> str:
+    text = " ".join(unicodedata.normalize("NFC", cell).split())
+    protected = re.fullmatch(r'="(.*)"', text)  # how exports keep a spreadsheet from converting a value
+    return protected[1] if protected else text.removeprefix("'")

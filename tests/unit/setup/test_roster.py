@@ -1,0 +1,149 @@
+"""Rosters as spreadsheets and course systems export them."""
+
+import csv
+import io
+import itertools
+
+import pytest
+
+from elasticluster.setup.roster import RosterError, decode_roster, parse_roster
+
+PEOPLE = [
+    ("José", "García", "Jose.Garcia@example.org"),
+    ("Zoë", "O'Brien", "zobrien@example.org"),
+    ("Søren", "Müller-Weiß", "12345@example.org"),
+]
+LAYOUTS = {  # the header, the cells of a person, and the accounts
+    "addresses": (["First name", "Last name", "Email"], list, ["jose-garcia", "u12345", "zobrien"]),
+    "two names": (
+        ["Vorname", "Nachname"],
+        lambda row: row[:2],
+        ["jose-garcia", "soren-muller-weiss", "zoe-obrien"],
+    ),
+    "last, first": (
+        ["Name"],
+        lambda row: [f"{row[1]}, {row[0]}"],
+        ["garcia-jose", "muller-weiss-soren", "obrien-zoe"],
+    ),
+    "one name": (
+        ["Student"],
+        lambda row: [" ".join(row[:2])],
+        ["jose-garcia", "soren-muller-weiss", "zoe-obrien"],
+    ),
+}
+MOODLE = """\
+"First name","Last name","ID number",Institution,Department,"Email address",Groups
+Ada,Lovelace,0012345,,,ada@example.org,"Lab A, Lab B"
+Alan,Turing,,,,alan@example.org,
+"""
+CANVAS = """\
+Student,ID,SIS User ID,SIS Login ID,Section,Quiz 1 (101)
+,,,,,Manual Posting
+    Points Possible,,,,,10.00
+"Lovelace, Ada",1,S1234567,ada,Physics 101,9
+"Turing, Alan",2,S1234568,alan@example.org,Physics 101,8
+"Turing, Alan",2,S1234568,alan@example.org,Physics 101 Lab,8
+"Student, Test",3,,6b1f0c9d2e,Physics 101,
+"""
+FORM = """\
+Timestamp,Email Address,What is your name?,"Anything
+else?"
+1/5/2026 10:00:00,ada@example.org,Ada Lovelace,"No,
+thanks"
+1/5/2026 11:00:00,ALAN@example.org,Alan Turing,
+"""
+
+
+def read(data):
+    return parse_roster(decode_roster(data if isinstance(data, bytes) else data.encode()))
+
+
+def list_users(data):
+    return [person.user for person in read(data).people]
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+def test_encoding_separator_title_header_and_empty_rows_do_not_change_the_accounts(layout):
+    header, to_cells, expected = LAYOUTS[layout]
+    encodings = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+    titles = ("", "Physics 101, Fall 2026", "Class roster", "Übungsgruppe 3", "Introduction to HPC")
+    for encoding, separator, title, has_header, has_gaps in itertools.product(
+        encodings, ",;\t", titles, (False, True), (False, True)
+    ):
+        empty = [""] * len(header)
+        rows = [[title, *empty[1:]]] * bool(title) + [header] * has_header + [*map(to_cells, PEOPLE)]
+        text = io.StringIO()
+        csv.writer(text, delimiter=separator).writerows(
+            itertools.chain.from_iterable([row, empty, []] if has_gaps else [row] for row in rows)
+        )
+        assert list_users(text.getvalue().encode(encoding)) == expected, (encoding, text.getvalue())
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        MOODLE,
+        CANVAS,
+        FORM,
+        "ada\nalan\n",
+        "# Monday\n1. Ada\n2. Alan",
+        "sep=|\nName|Mail\nA|ada@example.org\nB|alan@example.org",
+        "Ada Lovelace <ada@example.org>\nalan@example.org\nADA@example.org",
+        "Instructor:,prof@example.org\n\nName,Email\nA,ada@example.org\nB,alan@example.org\nTotal: 2,",
+        "姓名,邮箱\n李明,ada@example.org\n王芳,alan@example.org",
+        "Quantum Mechanics\nA,ada@example.org\nB,alan@example.org",
+        "Ada\rAlán".encode("mac-roman"),
+        "Adä\n".encode() + "Alán\n".encode("cp1252"),
+    ],
+)
+def test_export_yields_only_its_people(text):
+    assert list_users(text) == ["ada", "alan"]
+
+
+def test_name_without_latin_letters_gets_the_same_valid_account_in_any_order():
+    users = list_users("李明\nЮлия Иванова\nمحمد")
+    assert users == list_users("محمد\n李明\nЮлия Иванова")
+    assert len({user for user in users if user.isascii() and user.startswith("user-")}) == 3
+
+
+def test_namesakes_are_kept_if_an_identifier_tells_them_apart():
+    assert list_users("Name;ID\nWei Li;100001\nWei Li;100002") == ["wei-li", "wei-li"]
+    assert list_users("Wei Li 2\nWei Li\nAda Lovelace") == ["ada-lovelace", "wei-li", "wei-li-2"]
+
+
+@pytest.mark.parametrize(
+    ("text", "line", "warning"),
+    [
+        ("Wei Li\nAda Lovelace\nwei li", 3, "also on line 1"),
+        ("Physics 101\nAda Lovelace\nAlan Turing", 1, "skipped"),
+        ("Quantum Mechanics\n\nAda Lovelace\nAlan Turing", 1, "if it is a title"),
+    ],
+)
+def test_guess_is_reported_with_its_line(text, line, warning):
+    ((number, message),) = read(text).warnings
+    assert (number, warning in message) == (line, True)
+
+
+@pytest.mark.parametrize(
+    ("data", "line", "problem"),
+    [
+        (b"PK\x03\x04", 0, "not a text file"),
+        ("Name,Email\n\n", 0, "lists nobody"),
+        ("Ada\nЮлия".encode("cp1251"), 2, "expected UTF-8"),
+        ("Ada\n?? ???", 2, "letters were lost"),
+        ("Ada,a@example.org\n\nAlan,a@example.org", 3, "line 1 has the same e-mail address"),
+        ("Name,Email\nAda,ada@example.org\nAda,", 3, "also on line 2"),
+        ("Name,Email\nLovelace, Ada,ada@example.org", 2, "more cells"),
+        ("Name,Email\nAda,ada@example", 2, "expected an e-mail address"),
+        ('Name,Email\n"Ada,ada@example.org\nAlan,alan@example.org', 2, "not closed"),
+        ("Ada,ada@example.org\nName,Email\nAlan,alan@example.org", 1, "above the header"),
+        ("a@example.org; b@example.org", 1, "several e-mail addresses"),
+        ("ada, alan, grace", 1, "which cells"),
+        ("Ada Lovelace,Physics\nAlan Turing,Logic", 1, "which cells"),
+        ("Grace Hopper,\nAda,ada@example.org\nAlan,alan@example.org", 1, "title or a person"),
+    ],
+)
+def test_ambiguous_or_unreadable_roster_is_rejected_with_its_line(data, line, problem):
+    with pytest.raises(RosterError, match=problem) as caught:
+        read(data)
+    assert caught.value.line == line
