@@ -120,6 +120,21 @@ def test_new_node_reserves_the_uids_of_removed_users(node):
     assert node.run("su - bob -c pwd") == "/home/bob"
 
 
+def test_guests_are_created_in_bulk_and_locked_like_other_users(node):
+    node.apply(
+        users={"carol": None}, guests={"current": {"ada": 20001, "alan": 20002}, "former": {"old": 20003}}
+    )
+    assert node.run("id -u carol ada alan old; stat -c '%U %a' /home/ada").split() == [
+        *("1001", "20001", "20002", "20003", "ada", "700")
+    ]
+    assert [name for name in ("ada", "alan", "old") if node.is_locked(name)] == ["old"]
+    assert "Locked user alan" in node.apply(
+        guests={"current": {"ada": 20001, "old": 20003}, "former": {"alan": 20002}}
+    )
+    assert [name for name in ("ada", "alan", "old") if node.is_locked(name)] == ["alan"]
+    assert "has the account carol" in node.call(guests={"current": {"carol": 20004}, "former": {}})["msg"]
+
+
 def test_only_managed_memberships_and_sudo_rights_are_revoked(node):
     node.run("groupadd -g 4000 site; useradd -u 1500 -G site carol")
     users = {**USERS, "carol": 1500, "J.DOE": 2003}

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from elasticluster._util.parsing import split_list
 from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.expand import Sections
+from elasticluster.config.guests import expand_roster
 from elasticluster.config.problems import Report, did_you_mean
 from elasticluster.config.providers import resolve_provider
 from elasticluster.config.reader import DEFAULT, Entry, Section
@@ -18,6 +19,7 @@ from elasticluster.config.tables import ANSIBLE_KEYS, SETUP_PROVIDER
 from elasticluster.config.variables import GLOBAL, Variable, list_direct_variables, merge_variables, variables
 from elasticluster.model import ComponentRef, Json, Login
 from elasticluster.naming import check_kind
+from elasticluster.setup.guests import GUESTS, names_roster
 
 if TYPE_CHECKING:
     from elasticluster.setup.schema import SetupSchema
@@ -76,17 +78,19 @@ class SetupSection:
         provider, values = self._resolve_provider()
         args: dict[str, Json] = {
             "groups": {k: split_list(self._groups[k].text) for k in self._kinds if k in self._groups},
-            "environment_vars": {
-                kind: {
-                    n: entry.text for n, entry in merge_variables(self._setup, self._cluster, kind).items()
-                }
-                for kind in self._kinds
-            },
+            "environment_vars": {kind: self._resolve_variables(kind, provider) for kind in self._kinds},
             "sudo": login.image_sudo,
             "sudo_user": login.image_user_sudo,
             **values,
         }
         return ComponentRef(type=provider, args=args, section=self._setup.name.partition("/")[2])
+
+    def _resolve_variables(self, kind: str, provider: str) -> dict[str, str]:
+        entries = merge_variables(self._setup, self._cluster, kind)
+        values = {name: entry.text for name, entry in entries.items()}
+        if GUESTS in entries and provider == "ansible":
+            values[GUESTS] = expand_roster(entries[GUESTS], self._report)
+        return values
 
     def _resolve_provider(self) -> tuple[str, dict[str, Json]]:
         """Return the provider's name and its provider-specific settings."""
@@ -156,6 +160,8 @@ class SetupSection:
                     )
                 self._report_entry(entry, schema.group_problem(group), schema.group_note(group), needed=used)
         for _, _, name, entry in (*self._variables, *self._cluster_variables):
+            if name == GUESTS and names_roster(entry.text):
+                continue  # see `expand_roster`
             problem = schema.variable_problem(name, entry.text)
             warning = schema.variable_warning(name, entry.text)
             if problem or name.startswith("ansible_"):

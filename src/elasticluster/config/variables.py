@@ -11,7 +11,7 @@ from elasticluster.config.reader import DEFAULT, Entry, Section
 GLOBAL = "global"
 """The prefix for variables that apply to all nodes. It cannot be used as a node kind."""
 
-_ACCESS_VARIABLES = ("common_admins", "common_groups")
+_ACCESS_VARIABLES = ("common_admins", "common_groups", "common_guests", "jupyterhub_https")
 
 _VARIABLE_RE = re.compile(r"([A-Za-z0-9-]+)_var_(.+)", re.DOTALL)  # node kinds cannot contain underscores
 _TYPO_RE = re.compile(r"([A-Za-z0-9-]+?)[-_. ]vars?[-_. ](.+)")
@@ -31,7 +31,7 @@ def is_variable(key: str) -> bool:
 
 
 def grants_privileges(key: str) -> bool:
-    """Return whether a key gives users sudo or groups, and so is not inherited from ``[DEFAULT]``."""
+    """Return whether a key grants access or privileges, and so is not inherited from ``[DEFAULT]``."""
     match = _VARIABLE_RE.fullmatch(key)
     return match is not None and match[2] in _ACCESS_VARIABLES
 

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.setup.contents import validate_contents
 from elasticluster.setup.formats import is_template
+from elasticluster.setup.guests import GUESTS
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value
 
@@ -32,6 +33,7 @@ def find_account_problems(settings: Settings, cluster: ClusterRecord) -> list[st
     groups = [*dict.fromkeys(item for variables in kinds for item in read_gids(variables).items())]
     problems = [
         *_check_reuse(users, cluster.former_users),
+        *_check_guests(kinds, is_single_node=len(cluster.specs) == 1),
         *_check_groups(groups, [*users, *cluster.former_users.items(), *dict.fromkeys(logins).items()]),
         *(problem for variables in kinds for problem in _check_names(variables, logins)),
     ]
@@ -46,6 +48,19 @@ def _check_reuse(users: list[tuple[str, int | None]], former: Mapping[str, int |
                 f"common_users: UID {uid} of '{name}' belongs to the removed user '{owners[uid]}', "
                 "who may still own files and jobs: choose another UID"
             )
+
+
+def count_guests(variables: Mapping[str, Json]) -> int:
+    return len(_read(variables, GUESTS) or ())
+
+
+def _check_guests(kinds: list[Mapping[str, Json]], *, is_single_node: bool) -> Iterator[str]:
+    if not any(map(count_guests, kinds)):
+        return
+    if any(variables.get(GUESTS) != kinds[0].get(GUESTS) for variables in kinds):
+        yield f"{GUESTS} must be the same on all nodes: set only `global_var_{GUESTS}`"
+    if not is_single_node and any(variables.get("common_shared_home") == "none" for variables in kinds):
+        yield f"{GUESTS} needs a shared /home, which records the accounts: remove `common_shared_home=none`"
 
 
 def _check_groups(groups: list[tuple[str, int | None]], users: list[tuple[str, int | None]]) -> Iterator[str]:
@@ -67,8 +82,8 @@ def _check_groups(groups: list[tuple[str, int | None]], users: list[tuple[str, i
 
 
 def _check_names(variables: Mapping[str, Json], logins: set[str]) -> Iterator[str]:
-    if _read(variables, "common_users") is None or not logins:
-        return
+    if _read(variables, "common_users") is None or not logins or variables.get(GUESTS):
+        return  # only the nodes know the guests' account names
     known = {*read_users(variables), *logins}
     lists = {
         f"common_groups: member '{{}}' of '{name}'": group.get("members")

@@ -23,6 +23,7 @@ _COMMON_FORMATS = {  # the `common` role is not a system, so it has no service.y
     "common_roles": "scalars",
     "common_trusted_networks": "networks",
     "common_user_keys": "user_keys",
+    "common_user_memory": "memory_limit",
     "common_users": "user_ids",
 }
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 
 from elasticluster.engine.hosts.footprint import Footprint
 from elasticluster.model import ClusterRecord, Json, NodeRecord
-from elasticluster.setup.accounts import read_gids, read_users
+from elasticluster.setup.accounts import count_guests, read_gids, read_users
 from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.storage import describe_footprint
@@ -130,8 +130,17 @@ def _describe_accounts(variables: Mapping[str, Json], former_users: Collection[s
         "groups, which only lose their new members afterwards": groups,
         "sudo without a password": variables.get("common_admins", ()),
     }
+    guests = count_guests(variables)
+    caps_memory = variables.get("common_user_memory") or ("default" if guests else "none")
+    files = ["/etc/pam.d/su-l"] if users or former_users or guests else []  # edited when a user is locked
+    if guests:
+        lists["guest accounts, not removed afterwards"] = ["those in common_guests"]
+        lists["home directory, made private"] = ["the login user's"]
+    if caps_memory != "none":
+        files.append("/etc/systemd/system/user-*.slice.d/elasticluster.conf")
+        lists["memory limit"] = ["all users except root and the login user"]
     return Footprint(
-        files=("/etc/pam.d/su-l",) if users or former_users else (),  # edited when a user is locked
+        files=tuple(files),
         users={name: uid for name, uid in users.items() if uid is not None},
         groups={name: gid for name, gid in groups.items() if gid is not None},
         changes=tuple(f"{label}: {', '.join(names)}" for label, names in lists.items() if names),

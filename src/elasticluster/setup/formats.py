@@ -22,6 +22,7 @@ Validator: TypeAlias = Callable[[Json], None]
 _JINJA_RE = re.compile(r"\{[{%#]")
 _BAD_CHECKSUM_RE = re.compile(r"https?://[^#]*#(?!(sha256=[0-9a-fA-F]{64}|sha512=[0-9a-fA-F]{128})$)")
 _MAX_UID = 2**32 - 2
+_MIN_USER_MB = 256
 
 
 def is_template(value: Json) -> bool:
@@ -170,6 +171,14 @@ def _validate_url(url: Json) -> None:
     _expect(is_valid, "a URL with a valid host and port, such as https://HOST:8443/PATH")
 
 
+def _validate_memory(limit: Json) -> None:
+    match = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)([MGT])|([1-9][0-9]?)%|none|", str(limit))
+    _expect(match, "a size such as 512M or 2G, a share such as 25%, or none")
+    if match and match[2]:
+        megabytes = float(match[1]) * 1024 ** "MGT".index(match[2])
+        _expect(megabytes >= _MIN_USER_MB, f"at least {_MIN_USER_MB}M, which a notebook needs to start")
+
+
 def _validate_scalar_or_list(value: Json) -> None:
     (_list_of(_SCALAR) if isinstance(value, list | tuple) else _optional(_SCALAR))(value)
 
@@ -201,6 +210,7 @@ FORMATS: Mapping[str, Validator] = {
     "groups": _dict_of(_validate_group, _GROUP),
     "list_setting_sections": _dict_of(_optional(_LIST_SETTINGS), _SCALAR),
     "list_settings": _LIST_SETTINGS,
+    "memory_limit": _validate_memory,
     "names": _list_of(_NAME),
     "nested_settings": _dict_of(lambda value: (_SETTINGS if isinstance(value, Mapping) else _SCALAR)(value)),
     "networks": _list_of(_validate_network),

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster._util.parsing import parse_bool, parse_float, parse_int, split_list
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
+from elasticluster.setup.guests import GUESTS, convert_guests
 from elasticluster.setup.legacy_variables import OLD, VALUE_REPLACEMENTS
 from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, load_yaml
 
@@ -73,6 +74,8 @@ def convert_value(
     Raises:
         ValueError: the value is invalid for this variable.
     """
+    if name == GUESTS:
+        return convert_guests(value)
     if not isinstance(value, str):
         return value
     name = OLD.get(name, name) if older else name

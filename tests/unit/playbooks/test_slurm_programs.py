@@ -100,8 +100,7 @@ esac
 ADDED = [
     "--immediate --quiet add cluster Mine",
     "--immediate --quiet add account users cluster=Mine",
-    "--immediate --quiet add user debian account=users cluster=Mine",
-    "--immediate --quiet add user Alice account=users cluster=Mine",
+    "--immediate --quiet add user debian,Alice account=users cluster=Mine",
 ]
 
 
@@ -136,7 +135,7 @@ def test_accounting_database_is_created_once_and_uses_socket_authentication(reco
 def test_cluster_account_and_users_are_registered(records: Path) -> None:
     assert (
         accounting(records, "register", "kept", "slurm_acct_db", "Mine", "users", "debian", "Alice")
-        == ["changed"] * 4
+        == ["changed"] * 3
     )
     assert told(records) == ADDED
 
@@ -146,16 +145,15 @@ def test_interrupted_registration_with_slurm_accounting_is_resumed(records: Path
     """The names are in lower case once they are registered."""
     known = ["root|\nroot|root\n", "users|\n", "users|debian\n", "users|alice\n"]
     (records / "known").write_text("".join(known[:count]))
-    assert accounting(records, "register", "kept", "slurm_acct_db", "Mine", "users", "debian", "Alice") == [
-        "changed"
-    ] * (4 - count)
-    assert told(records) == ADDED[count:]
+    missing = [ADDED[2].replace("debian,", "")] if count == 3 else ADDED[count:]
+    output = accounting(records, "register", "kept", "slurm_acct_db", "Mine", "users", "debian", "Alice")
+    assert (output, told(records)) == (["changed"] * len(missing), missing)
 
 
 def test_user_is_registered_despite_similar_existing_name(records: Path) -> None:
     (records / "known").write_text("root|\nusers|\nusers|debianx\nother|debian\n")
     assert accounting(records, "register", "kept", "slurm_acct_db", "Mine", "users", "debian") == ["changed"]
-    assert told(records) == ADDED[2:3]
+    assert told(records) == [ADDED[2].replace(",Alice", "")]
 
 
 @pytest.mark.parametrize("number", ["2748\n", ""])

@@ -12,6 +12,7 @@ ActionModule.argument_spec = {
     "login": {"type": "str", "required": True},
     "users": {"type": "dict", "default": {}},
     "former_users": {"type": "dict", "default": {}},
+    "guests": {"type": "dict", "default": {}},
     "groups": {"type": "dict", "default": {}},
     "admins": {"type": "list", "elements": "str", "default": []},
     "create_homes": {"type": "bool", "default": True},

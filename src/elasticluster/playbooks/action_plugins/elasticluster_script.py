@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import json
 import runpy
 import time
 from pathlib import Path
@@ -14,13 +15,22 @@ REMOTE = runpy.run_path(str(Path(__file__).resolve().parents[2] / "_util/remote.
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
-    """Runs a script in one SSH round trip. Unlike a module, it needs neither SFTP nor Python."""
+    """Runs a script in one SSH round trip. Unlike a module, it needs neither SFTP nor Python.
+
+    With ``json: true``, the script prints the task's result as a module does, with keys such as ``changed``.
+    """
 
     _supports_check_mode = False
 
     def run(self, tmp: None = None, task_vars: Any = None) -> Any:
         super().run(tmp, task_vars)
-        options = {"name": {}, "cmd": {}, "args": {"type": "list", "default": []}, "stdin": {"default": ""}}
+        options: dict[str, Any] = {
+            "name": {},
+            "cmd": {},
+            "args": {"type": "list", "default": []},
+            "stdin": {"default": ""},
+        }
+        options["json"] = {"type": "bool", "default": False}
         either = [["name", "cmd"]]
         _, task = self.validate_argument_spec(options, mutually_exclusive=either, required_one_of=either)
         args = [str(word) for item in task["args"] for word in (item if isinstance(item, list) else [item])]
@@ -38,4 +48,5 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             result[stream] = REMOTE["extract_output"](result[stream]).rstrip("\n")
             result[f"{stream}_lines"] = result[stream].splitlines()
         failure = {"failed": True, "msg": "non-zero return code"} if result["rc"] else {}
-        return {**result, **failure, "changed": True}
+        reported = json.loads(result["stdout"]) if task["json"] and not failure else {}
+        return {**result, **failure, "changed": True, **reported}

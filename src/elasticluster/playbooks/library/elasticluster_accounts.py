@@ -10,6 +10,7 @@ Options:
     users: UIDs by user name. None takes the owner of the user's home directory, or any free UID.
     former_users: likewise, for removed users. A new node gets locked accounts for them, which reserve their
         UIDs and let their queued jobs run.
+    guests: more users and former users, as ``{current: UIDS, former: UIDS}``. They are created in bulk.
     groups: ``{gid, members}`` by group name.
     admins: users who may run any command with sudo.
     create_homes: whether this node creates the users' and groups' directories in ``/home``.
@@ -44,6 +45,7 @@ HOME = Path("/home")
 HEADER = "# Written by ElastiCluster: do not edit here.\n"
 EXPIRED = "1"  # days since 1970; PAM then denies SSH, cron, at, su and sudo, whatever the credentials
 FIRST_REGULAR_UID = 1000
+FIRST_GUEST_UID = 20001
 HOME_NOT_UPDATED = 12  # exit status of usermod
 
 
@@ -53,8 +55,8 @@ class Process(NamedTuple):
     program: str
 
 
-def run(*command: str) -> str:
-    return subprocess.run(command, input="", capture_output=True, errors="replace", check=True).stdout
+def run(*command: str, stdin: str = "") -> str:
+    return subprocess.run(command, input=stdin, capture_output=True, errors="replace", check=True).stdout
 
 
 def find(lookup: Callable[[Any], Any], key: str | int | None) -> Any:
@@ -185,7 +187,10 @@ class Accounts:
 
     def __init__(self, params: dict[str, Any]) -> None:
         self.params = params
+        guests = params.get("guests") or {"current": {}, "former": {}}
+        self.guests = {**guests["former"], **guests["current"]}
         self.users = {name: resolve_uid(name, uid) for name, uid in params["users"].items()}
+        self.users.update(guests["current"])
         self.gids = {name: int(group["gid"]) for name, group in params["groups"].items()}
         text = read_text(REGISTRY)
         self.is_upgrade = REGISTRY.exists() and not text
@@ -195,10 +200,11 @@ class Accounts:
         self.warnings: list[str] = []
 
     def apply(self) -> None:
-        if conflict := next(self.find_conflicts(), ""):
+        if conflict := next(self.find_guest_conflicts(), "") or next(self.find_conflicts(), ""):
             raise ValueError(conflict)
         self.register_existing_users()
         self.create_groups()  # before useradd picks GIDs for the users' own groups
+        self.create_guests()
         self.reserve_former_users()
         for name in sorted(self.users, key=lambda name: self.users[name] is None):
             self.enable_user(name, self.users[name])
@@ -210,10 +216,10 @@ class Accounts:
         self.changed |= update_file(SUDOERS, rules and HEADER + rules, 0o440, ("visudo", "-cf"))
         self.save()
 
-    def change(self, *command: str) -> None:
+    def change(self, *command: str, stdin: str = "") -> None:
         """Run a command, saving the registry first so that an interruption leaves no unrecorded change."""
         self.save()
-        run(*command)
+        run(*command, stdin=stdin)
         self.changed = True
 
     def save(self) -> None:
@@ -241,6 +247,17 @@ class Accounts:
             if name not in self.users and not find(pwd.getpwnam, name):
                 yield f"user {name} does not exist; add it to common_users"
 
+    def find_guest_conflicts(self) -> Iterator[str]:
+        """A guest never takes over or renumbers an account that only this node has."""
+        for name in self.guests.keys() & self.users.keys():
+            uid = self.guests[name]
+            other = find(pwd.getpwnam, name) or find(pwd.getpwuid, uid)
+            if other and (other.pw_name, other.pw_uid) != (name, uid):
+                yield (
+                    f"common_guests: {name} needs UID {uid}, but this node has the account {other.pw_name} "
+                    f"with UID {other.pw_uid}; delete or change that account"
+                )
+
     def register(self, name: str, uid: int | None, *, created: bool) -> None:
         self.registry["users"][name] = {"cluster": self.params["cluster"], "created": created, "uid": uid}
 
@@ -266,12 +283,29 @@ class Accounts:
                 create_group_directory(HOME / name, gid)
                 self.changed = True
 
+    def create_guests(self) -> None:
+        """Create all missing guests with one command. useradd would rewrite the account files for each."""
+        users = pwd.getpwall()
+        taken = {*(user.pw_name for user in users), *(user.pw_uid for user in users)}
+        new = {name: uid for name, uid in self.guests.items() if taken.isdisjoint((name, uid))}
+        for name, uid in new.items():
+            self.register(name, uid, created=True)
+        if new:
+            lines = (f"u {name} {uid} - {HOME / name} /bin/bash\n" for name, uid in new.items())
+            self.change("systemd-sysusers", "-", stdin="".join(lines))
+        for name, uid in new.items():
+            if pwd.getpwnam(name).pw_uid != uid:  # it chooses another if a group has that number
+                self.change_uid(name, uid)
+            if name not in self.users:
+                self.lock(name)
+
     def create_user(self, name: str, uid: int | None, *, create_home: bool) -> None:
         self.register(name, uid, created=True)
         options = [
             "--create-home" if create_home else "--no-create-home",
             "--key=HOME_MODE=0700",  # Debian 12 would let everyone read it
             *([] if uid is None else [f"--uid={uid}"]),
+            *([f"--key=UID_MAX={FIRST_GUEST_UID - 1}"] if self.guests and uid is None else []),
             *(["--no-user-group"] if find(grp.getgrnam, name) else []),
         ]
         self.change("useradd", "--shell=/bin/bash", *options, "--", name)

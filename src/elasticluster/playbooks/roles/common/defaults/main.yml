@@ -1,7 +1,9 @@
 ---
 common_packages: []
 common_users: {}
+common_guests: null
 common_user_keys: {}
+common_user_memory: ""
 common_groups: {}
 common_admins: []
 common_mounts: []

@@ -17,6 +17,22 @@ argument_specs:
           - >-
             Additional users to create on all nodes, with their UIDs, such as C({alice: 2001, bob: 2002}). Removing an entry
             locks the account, but keeps its files and jobs.
+      common_guests:
+        type: raw
+        default: null
+        description:
+          - >-
+            Accounts whose names and UIDs are assigned for you: a count, names in brackets, or the path of a roster, relative to
+            the configuration file. Removing a guest locks the account.
+          - By default none.
+      common_user_memory:
+        type: str
+        default: ""
+        description:
+          - >-
+            Memory limit for each user's logins and notebooks together, such as C(2G), C(25%) or C(none). Root and the login user
+            are exempt.
+          - By default 25% on login and JupyterHub nodes that have guests, otherwise none.
       common_user_keys:
         type: dict
         default: {}
@@ -35,7 +51,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Users in O(common_users) who may run any command with C(sudo), without a password.
+        description: Users or guests who may run any command with C(sudo), without a password.
       common_mounts:
         type: list
         elements: str

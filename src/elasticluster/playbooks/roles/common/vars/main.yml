@@ -107,7 +107,11 @@ common_is_resolver: "{{ inventory_hostname == elasticluster.name_server }}"
 common_former_users: "{{ elasticluster.former_users | default({}) }}"
 # A node that has had accounts may have some to lock, even if the template now lists none.
 common_has_accounts: >-
-  {{ [common_users, common_groups, common_admins, common_is_new and (common_former_users or common_system.accounts | default(false))] is any }}
+  {{ [common_users, common_guests is not none, common_groups, common_admins, common_user_memory,
+      common_is_new and (common_former_users or common_system.accounts | default(false))] is any }}
+common_memory_limit: >-
+  {{ common_user_memory or ("25%" if common_guests and ("jupyterhub" in group_names
+     or elasticluster.nodes[inventory_hostname].kind == elasticluster.login_kind | default("")) else "none") }}
 common_creates_homes: "{{ common_shared_home == 'none' or inventory_hostname == (common_home_server or elasticluster.nodes | first) }}"
 common_authorized_keys: >- # one line per key
   {{ dict(common_user_keys | zip(common_user_keys.values() | batch(1) | map("flatten") | map("join", common_newline))) }}

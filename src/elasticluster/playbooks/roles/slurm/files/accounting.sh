@@ -33,7 +33,10 @@ register() {
   associations=$(sacctmgr --noheader --parsable2 list associations cluster="$cluster" format=account,user)
   add 'root|' cluster "$cluster"
   add "$account|" account "$account" cluster="$cluster"
-  for user; do add "$account|$user" user "$user" account="$account" cluster="$cluster"; done
+  # One request for all users, because a class may have hundreds.
+  missing=$(printf '%s\n' "$@" | grep -Fixv "$(printf '%s\n' "$associations" | awk -F '|' -v account="$account" \
+    'tolower($1) == tolower(account) { print $2 }')" | paste -sd , -)
+  [ -z "$missing" ] || add "$account|$missing" user "$missing" account="$account" cluster="$cluster"
   sync_cluster_id
 }
 

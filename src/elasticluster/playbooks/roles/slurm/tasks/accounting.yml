@@ -26,6 +26,8 @@
       - "{{ slurm_state }}/clustername"
       - "{{ slurm_database }}"
       - "{{ slurm_name }}"
-      - "{{ ([slurm_account, elasticluster.nodes[slurm_master].image_user] + slurm_users) | unique }}"
+      - "{{ ([slurm_account, elasticluster.nodes[slurm_master].image_user] + slurm_users + slurm_guests) | unique }}"
+  vars:
+    slurm_guests: "{{ common_assigned.guests.current | default({}) | list }}"
   register: slurm_registered
   changed_when: "'changed' in slurm_registered.stdout_lines"

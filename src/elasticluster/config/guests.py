@@ -1,0 +1,43 @@
+"""Replace a roster's path with its people, and keep the stored people if the file is missing."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import replace
+from pathlib import Path
+
+from elasticluster.config.problems import Position, Problem, Report
+from elasticluster.config.reader import Entry
+from elasticluster.model import ComponentRef
+from elasticluster.setup.guests import GUESTS, format_people, names_roster, read_roster
+from elasticluster.setup.roster import RosterError
+
+
+def expand_roster(entry: Entry, report: Report) -> str:
+    """Return the value to store. A missing file is only a warning, because a stored cluster needs none."""
+    if not names_roster(entry.text):
+        return entry.text
+    path = Path(entry.at.path).absolute().parent / os.path.expanduser(entry.text)  # noqa: PTH111 - never raises
+    try:
+        roster = read_roster(path)
+    except FileNotFoundError:
+        report.warnings.append(entry.problem(f"'{path}' not found; an existing cluster keeps its guests"))
+    except OSError as error:
+        report.problems.append(entry.problem(f"cannot read '{path}': {error.strerror}"))
+    except RosterError as error:
+        report.problems.append(Problem(Position(str(path), error.line), error.problem))
+    else:
+        report.warnings += [Problem(Position(str(path), line), text) for line, text in roster.warnings]
+        return format_people(roster.people)
+    return str(path)
+
+
+def keep_guests(stored: ComponentRef, wanted: ComponentRef) -> ComponentRef:
+    """Return `wanted`, with the stored guests in place of a roster that this computer lacks."""
+    before, after = (setup.args.get("environment_vars") or {} for setup in (stored, wanted))
+    guests = next((variables[GUESTS] for variables in before.values() if GUESTS in variables), None)
+    missing = [kind for kind, variables in after.items() if str(variables.get(GUESTS)).startswith("/")]
+    if guests is None or not missing:
+        return wanted
+    kept = {kind: {**after[kind], GUESTS: guests} for kind in missing}
+    return replace(wanted, args={**wanted.args, "environment_vars": {**after, **kept}})
