@@ -79,6 +79,20 @@ def test_ports_are_opened_only_to_the_users_address_by_default(world, monkeypatc
         assert list_open(world) == {("tcp", 80, source) for source in (HOME, vpn)[: 1 + is_private]}
 
 
+@pytest.mark.parametrize("cloud", params("ec2", "google", "openstack", full=["ec2", "openstack"]))
+def test_open_ports_from_admits_everyone_until_it_is_removed(world):
+    del world.config["cloud/test"]["ssh_from"]
+    world.config["cluster/a/frontend"] = {"open_ports": "443", "open_ports_from": "0.0.0.0/0"}
+    world.ok("start a")
+    assert list_open(world) == {("tcp", 443, "0.0.0.0/0")}
+    del world.config["cluster/a/frontend"]["open_ports_from"]
+    world.ok("start a")
+    assert list_open(world) == {("tcp", 443, HOME)}
+    world.config["cluster/a/frontend"]["open_ports_from"] = OFFICE
+    world.ok("start a")
+    assert list_open(world) == {("tcp", 443, OFFICE)}
+
+
 @pytest.mark.full
 @pytest.mark.parametrize("cloud", params("ec2", "openstack"))
 def test_manual_rule_for_another_port_is_kept(world):

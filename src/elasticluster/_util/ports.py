@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from ipaddress import ip_address
 from typing import NamedTuple, Self
 
 _PORTS_RE = re.compile(r"([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp))?")
@@ -38,3 +39,16 @@ class PortRange(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.numbers}/{self.protocol}"
+
+
+def split_address(text: str) -> tuple[str, str]:
+    """Split ``[ADDRESS:]PORTS``. Raise ValueError if the address is invalid.
+
+    >>> split_address("[::1]:443"), split_address("443")
+    (('::1', '443'), ('', '443'))
+    """
+    address, colon, ports = text.rpartition(":")
+    try:
+        return str(ip_address(address.strip("[]"))) if colon else "", ports
+    except ValueError:
+        raise ValueError(f"expected an IP address before the port, as in 0.0.0.0:443, not '{text}'") from None

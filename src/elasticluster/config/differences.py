@@ -20,12 +20,14 @@ from elasticluster._util.hostlist import parse_hosts
 from elasticluster._util.parsing import format_duration, truncate
 from elasticluster.config.clouds import strip_cloud_secrets
 from elasticluster.config.former_users import find_former_users
+from elasticluster.config.guests import keep_guests
 from elasticluster.config.node_storage import merge_node_storage, pair_node_storage
 from elasticluster.config.open_ports import describe_open_ports, merge_open_ports
 from elasticluster.config.template import Template
 from elasticluster.engine.hosts.claims import HOSTS
 from elasticluster.engine.removal.losses import find_former_groups
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
+from elasticluster.setup.guests import GUESTS, describe_guests
 
 VOLUMES = "volumes"
 
@@ -75,6 +77,7 @@ def differences(
     """Compare a cluster with its template. `secrets` lists additional keys to mask."""
     target = replace(template.to_record(), min_nodes=cap_min_nodes(record, template))
     target = replace(target, elastic=template.merge_elastic(record))
+    target = replace(target, setup=keep_guests(record.setup, target.setup))
     secret_values = collect_secrets(*_collect_settings(record), *_collect_settings(target), names=secrets)
     secret_values |= collect_secrets(*(kind.spec.extra for kind in template.kinds.values()), names=secrets)
 
@@ -137,7 +140,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
     return replace(
         record,
         cloud=strip_cloud_secrets(template.cloud),
-        setup=template.setup,
+        setup=keep_guests(record.setup, template.setup),
         login=replace(record.login, proxy_command=login.proxy_command, probe_timeout=login.probe_timeout),
         nodes=tuple(_with_host_list(node, template) for node in record.nodes),
         min_nodes=cap_min_nodes(record, template),
@@ -222,15 +225,26 @@ def _pair_values(
     for name in _unique_names(stored, wanted):
         if stored.get(name, "") is not None:  # None marks a secret that is not stored
             yield name, stored.get(name), wanted.get(name), Disposition.APPLIED
-    stored, wanted = describe_open_ports(record.open_ports), describe_open_ports(target.open_ports)
-    for name in _unique_names(stored, wanted):
-        yield name, stored.get(name), wanted.get(name), Disposition.SET_UP
+    yield from _pair_open_ports(record, target)
     yield "setup provider", record.setup.type, target.setup.type, Disposition.SET_UP
     stored, wanted = _flatten_setup(record.setup.args), _flatten_setup(target.setup.args)
     for name in _unique_names(stored, wanted):
         yield name, stored.get(name), wanted.get(name), Disposition.SET_UP
     for name in ("user_key_name", "user_key_public", "user_key_private"):
         yield name, getattr(record.login, name), getattr(target.login, name), Disposition.KEPT
+
+
+def _pair_open_ports(
+    record: ClusterRecord, target: ClusterRecord
+) -> Iterator[tuple[str, Json, Json, Disposition]]:
+    old, new = (
+        {spec.kind: [*spec.extra["open_ports"]] for spec in cluster.specs if spec.extra.get("open_ports")}
+        for cluster in (record, target)
+    )
+    if old == new:  # otherwise, the published ports are reported with the other launch settings
+        stored, wanted = describe_open_ports(record.open_ports), describe_open_ports(target.open_ports)
+        for name in _unique_names(stored, wanted):
+            yield name, stored.get(name), wanted.get(name), Disposition.SET_UP
 
 
 def _pair_limits(
@@ -279,7 +293,8 @@ def _flatten_setup(args: Mapping[str, Json]) -> dict[str, Json]:
     for kind, groups in args.get("groups", {}).items():
         values[f"{kind}_groups"] = [*groups]
     for kind, variables in args.get("environment_vars", {}).items():
-        values |= {f"{kind}_var_{name}": value for name, value in variables.items()}
+        for name, value in variables.items():
+            values[f"{kind}_var_{name}"] = describe_guests(value) if name == GUESTS else value
     renamed = {"sudo": "image_sudo", "sudo_user": "image_user_sudo"}
     others = {name: value for name, value in args.items() if name not in {"groups", "environment_vars"}}
     return values | {renamed.get(name, name): value for name, value in others.items()}

@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import islice
 
 from elasticluster._settings.keys import Key
-from elasticluster._util.parsing import quote
+from elasticluster._util.parsing import quote, split_list
 from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import (
     LOGIN_NODE_KEYS,
@@ -30,7 +30,7 @@ from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.expand import Sections
 from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster.config.node_storage import resolve_node_storage
-from elasticluster.config.open_ports import resolve_open_ports
+from elasticluster.config.open_ports import KindPorts, resolve_open_ports
 from elasticluster.config.problems import Problem, Report, did_you_mean
 from elasticluster.config.providers import is_available, load_cloud_keys, resolve_provider
 from elasticluster.config.reader import Entry, Section
@@ -44,6 +44,7 @@ from elasticluster.config.tables import (
     NODE_KEYS,
     NODE_STORAGE_KEYS,
     OPEN_PORTS,
+    OPEN_PORTS_FROM,
     PROVIDER,
 )
 from elasticluster.config.template import KindTemplate, Template
@@ -177,7 +178,7 @@ class TemplateResolver:
             limits=limits,
             elastic=elastic,
             autoscaler=self._resolve_autoscaler(taken),
-            open_ports=None if OPEN_PORTS.name in taken else self._resolve_open_ports(kinds, cloud),
+            open_ports=self._resolve_open_ports(counts, kinds, cloud),
             ssh_to=self._resolve_ssh_to(counts.kinds),
             start_timeout=values.get("start_timeout", 0),
             start_failure=values.get("start_failure", ""),
@@ -250,13 +251,18 @@ class TemplateResolver:
                 self.report.problems.append(count.entry.problem(message + did_you_mean(kind, groups)))
         return counts
 
-    def _resolve_open_ports(self, kinds: Mapping[str, KindTemplate], cloud: ComponentRef) -> OpenPorts | None:
-        name, shared = OPEN_PORTS.name, self._cluster.entries.get(OPEN_PORTS.name)
-        entries = [
-            (nodes.spec, self._kind_sections.get(kind, self._cluster).entries.get(name, shared))
-            for kind, nodes in kinds.items()
-        ]
-        return resolve_open_ports(entries, cloud, self.report.problems)
+    def _resolve_open_ports(
+        self, counts: Counts, kinds: Mapping[str, KindTemplate], cloud: ComponentRef
+    ) -> OpenPorts | None:
+        settings = []
+        for kind, count in counts.kinds.items():
+            entries = {**self._cluster.entries, **self._kind_sections.get(kind, self._cluster).entries}
+            ports, sources = entries.get(OPEN_PORTS.name), entries.get(OPEN_PORTS_FROM.name)
+            groups = split_list(self._groups[kind].text) if kind in self._groups else []
+            settings.append(
+                KindPorts(kinds[kind].spec, count.maximum or count.number, groups, ports, sources)
+            )
+        return resolve_open_ports(settings, cloud, self.report)
 
     def _resolve_ssh_to(self, kinds: Mapping[str, KindCount]) -> str:
         entry = self._cluster.entries.get("ssh_to")
@@ -300,7 +306,7 @@ class TemplateResolver:
         """
 
         def parse(keys: Collection[Key], section: Section | None) -> Values:
-            free = [key for key in keys if key.name not in taken and key is not OPEN_PORTS]
+            free = [key for key in keys if key.name not in taken and key not in (OPEN_PORTS, OPEN_PORTS_FROM)]
             return parse_section(free, section, self.report.problems) if section else {}
 
         shared, costs, elastic = parse(KIND_KEYS, self._cluster), {}, {}

@@ -21,7 +21,8 @@ class Capabilities:
         bills_stopped: whether an instance that powers itself off is billed until the API pauses it.
         firewall_hint: what to check when no node accepts SSH connections, as a sentence without a period.
             ``{section}`` stands for the name of the cloud section.
-        opens_ports: whether ``prepare`` applies the record's ``open_ports`` to the cloud's firewall.
+        opens_ports: whether ``prepare`` applies the record's ``open_ports`` to the cloud's firewall. If the
+            provider also declares ``open_ports`` as a node key, it publishes them on one host at launch.
         account_variables: the environment variables that select an account or a credentials file. They are
             written to the autoscaler's systemd unit, so none of them may hold a secret.
         secret_variables: the environment variables from which the SDK reads a secret.

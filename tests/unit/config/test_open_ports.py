@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 
 import pytest
 
 from elasticluster._compat.config_dict import from_dictionary, to_dictionary
 from elasticluster.conf._preflight import find_problems
+from elasticluster.config.differences import Disposition, differences
 from elasticluster.model import OpenPorts
+from elasticluster.providers.docker.ports import publish
 from elasticluster.state.codec import decode, encode
 
 TEMPLATE = """\
@@ -52,6 +55,43 @@ def test_ports_are_stored_per_node_kind(files):
     assert rebuilt.open_ports == record.open_ports
 
 
+def test_open_ports_from_replaces_ssh_from_but_is_not_inherited(files):
+    template = files.read(build("open_ports=443", cluster="open_ports_from=0.0.0.0/0, 10.1.2.3/8")).template(
+        "slurm"
+    )
+    assert template.open_ports.sources == ("0.0.0.0/0", "10.0.0.0/8")
+    template = files.read(f"[DEFAULT]\nopen_ports_from=0.0.0.0/0\n{build('open_ports=443')}").template(
+        "slurm"
+    )
+    assert template.open_ports.sources == ("192.0.2.0/24", "2001:db8::/48")
+
+
+def test_docker_publishes_on_loopback_unless_given_an_address(files):
+    text = build(
+        "open_ports=443, 192.0.2.7:5000-5001/udp\nopen_ports_from=0.0.0.0/0", cloud="provider=docker"
+    )
+    template = files.read(text.replace("small", "1cpu-2ram")).template("slurm")
+    options = {"ports": [], "host_config": {"PortBindings": {}}}
+    for kind in template.kinds.values():
+        publish(options, kind.spec)
+    assert options["host_config"]["PortBindings"] == {
+        "443/tcp": [{"HostIp": "127.0.0.1", "HostPort": "443"}],
+        "5000/udp": [{"HostIp": "192.0.2.7", "HostPort": "5000"}],
+        "5001/udp": [{"HostIp": "192.0.2.7", "HostPort": "5001"}],
+    }
+
+
+def test_published_ports_of_an_existing_container_are_reported_as_not_applied(files):
+    before, after = (
+        files.read(build(ports, cloud="provider=docker").replace("small", "1cpu-2ram")).template("slurm")
+        for ports in ("", "open_ports=443")
+    )
+    record = before.to_record()
+    record = record.with_nodes(replace(record.nodes[0], instance_id="1"))
+    found = [(edit.subject, edit.fate) for edit in differences(record, after)]
+    assert found == [("open_ports of frontend nodes", Disposition.KEPT)]
+
+
 def test_empty_open_ports_for_a_node_kind_overrides_the_cluster_wide_list(files):
     template = files.read(build("open_ports=", cluster="open_ports=9100")).template("slurm")
     assert template.open_ports.kinds == {"compute": ("9100/tcp",)}
@@ -67,15 +107,21 @@ def test_ports_are_not_inherited_from_the_default_section(files):
     [
         *((build(f"open_ports={ports}"), f"'{ports}'") for ports in ("http", "0", "65536", "9-8", "80/sctp")),
         (build("open_ports=20-30"), "port 22"),
-        (build("open_ports=80", cloud="provider=docker"), "'docker' manages no firewall"),
-        (build(cluster="open_ports=80", cloud="provider=docker"), "'docker' manages no firewall"),
+        (build("open_ports=80", cloud="provider=toy\nregion=north"), "'toy' manages no firewall"),
+        (build(cluster="open_ports=80", cloud="provider=docker"), "only one node can publish each port"),
+        (build("open_ports=localhost:80", cloud="provider=docker"), "expected an IP address"),
+        (build("open_ports=0.0.0.0:80"), "'0.0.0.0:80'"),
+        (build("open_ports_from=campus\nOPEN=80"), "'campus'"),
+        (build("open_ports_from=::/0\nOPEN=80,443", groups=",ganglia_master"), "ganglia has no login"),
+        (build("open_ports_from=0.0.0.0/0", cluster="OPEN=443"), "must be the same for all kinds"),
         (build("open_ports=80", cluster="security_group=mine"), "`security_group`"),
     ],
     ids=lambda value: "" if "\n" in value else value,
 )
 def test_invalid_value_is_reported_once_with_its_line_number(files, text, reason):
     line = next(number for number, line in enumerate(text.splitlines(), 1) if line.startswith("open_ports"))
-    (problem,) = (message for message in files.problems(text) if "open_ports" in message)
+    messages = files.problems(text.replace("OPEN", "open_ports"))  # that key is valid
+    (problem,) = (message for message in messages if "open_ports" in message)
     assert f"config:{line}:" in problem
     assert reason in problem
 

@@ -59,6 +59,8 @@ def plan_builders(cluster: ClusterRecord, context: Context, recipes: Sequence[Re
     naming = NodeNamingPolicy()
     # Skip the user data script: it will run on each node that boots from the image.
     specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
+    # A running cluster may hold the ports that its nodes publish.
+    specs = [replace(s, extra={k: v for k, v in s.extra.items() if k != "open_ports"}) for s in specs]
     nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
     kinds = tuple(spec.kind for spec in specs)
     record = replace(

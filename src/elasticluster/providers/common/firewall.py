@@ -114,39 +114,45 @@ def select_revoked(current: Iterable[str], wanted: Collection[str], *, configure
     return []
 
 
+def get_port_sources(open_ports: OpenPorts | None, ssh_networks: Sequence[str]) -> Sequence[str]:
+    """Return the networks that may reach the open ports: the configured ones, or else those of SSH."""
+    sources = open_ports.sources if open_ports else ()
+    return [*dict.fromkeys(str(_parse_network(source) or source) for source in sources)] or ssh_networks
+
+
 def build_port_rules(open_ports: OpenPorts | None, networks: Sequence[str]) -> list[Rule]:
     """Return the rules that admit networks to the ports of all kinds. Each node filters those of others."""
     return [
         Rule(protocol=ports.protocol, first=ports.first, last=ports.last, source=network)
         for ports in map(PortRange.parse, open_ports.ports if open_ports else ())
-        for network in networks
+        for network in get_port_sources(open_ports, networks)
     ]
 
 
 def select_closed(
-    rules: Iterable[Rule], open_ports: OpenPorts | None, wanted: Collection[str], *, configured: bool
+    rules: Iterable[Rule], open_ports: OpenPorts | None, networks: Sequence[str], *, configured: bool
 ) -> list[Rule]:
-    """Return the rules for ports that were closed, or for networks that ``ssh_from`` no longer lists.
+    """Return the rules for ports that were closed, or for networks that the template no longer lists.
 
-    Rules for ports that the template has never listed are the user's own, and stay.
+    Rules for ports that the template has never listed are the user's own, and stay. `networks` may use SSH,
+    and are `configured` if they come from ``ssh_from``.
     """
     if not open_ports:
         return []
-    return [
-        rule
-        for rule in rules
-        if rule.source
-        and not rule.outgoing
-        and (
-            _format_ports(rule) in open_ports.closed
-            or (configured and _format_ports(rule) in open_ports.ports and rule.source not in wanted)
-        )
-    ]
+    wanted, is_exact = get_port_sources(open_ports, networks), configured or bool(open_ports.sources)
+
+    def is_closed(ports: str, source: str) -> bool:
+        if ports in open_ports.ports and source not in wanted:
+            return is_exact or f"{ports} from {source}" in open_ports.closed
+        return ports in open_ports.closed
+
+    incoming = (rule for rule in rules if not rule.outgoing)
+    return [rule for rule in incoming if rule.source and is_closed(_format_ports(rule), rule.source)]
 
 
 def report_closed(rules: Iterable[Rule]) -> None:
     if closed := sorted(f"{_format_ports(rule)} from {rule.source}" for rule in rules):
-        log.warning("Revoked access to %s: not listed in `open_ports` and `ssh_from`.", ", ".join(closed))
+        log.warning("Revoked access to %s: the template no longer lists it.", ", ".join(closed))
 
 
 def report_revoked(networks: Sequence[str]) -> None:

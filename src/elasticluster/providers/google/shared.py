@@ -18,6 +18,7 @@ from elasticluster.providers.common.errors import WORKERS, ExistsError, run_all_
 from elasticluster.providers.common.firewall import (
     SSH_PORT,
     Rule,
+    get_port_sources,
     report_closed,
     report_revoked,
     select_closed,
@@ -89,8 +90,11 @@ class GoogleShared:
         current = _list_sources(existing, "ssh")
         revoked = select_revoked(current, sources, configured=configured)
         wanted = _build_rules(sorted(members), sorted({*current, *sources} - {*revoked}))
+        old_rules = _list_port_rules(existing)
+        closed = select_closed(old_rules, open_ports, sources, configured=configured)
         if open_ports and open_ports.ports:
-            admitted = sorted({*sources, *(() if configured else _list_sources(existing, _PORTS))})
+            kept = {rule.source or "" for rule in old_rules if rule not in closed}
+            admitted = sorted({*get_port_sources(open_ports, sources), *kept})
             wanted[_PORTS] = wanted["ssh"] | _build_port_fields(open_ports, admitted)
         missing = wanted.keys() - map(_get_purpose, existing)
         names = [object_name(f"elasticluster-{tags.name}", tags.uuid, purpose) for purpose in sorted(missing)]
@@ -110,8 +114,7 @@ class GoogleShared:
 
         run_all_or_raise(apply, [*existing, *names], WORKERS)
         report_revoked(revoked)
-        old_rules = _list_port_rules(existing)
-        report_closed(select_closed(old_rules, open_ports, sources, configured=configured))
+        report_closed(closed)
 
     def _list_rules(self, cluster: str | None) -> list[ApiResource]:
         rules = self._cloud.list_all("list firewall rules", self._rules)
