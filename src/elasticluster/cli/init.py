@@ -89,7 +89,9 @@ class Init(Command):
 
     def execute(self) -> int:
         from elasticluster.config.generate import find_discovery
+        from elasticluster.model import ComponentRef
         from elasticluster.providers.common.errors import MissingSettingError
+        from elasticluster.providers.registry import get_capabilities
 
         provider, discovery = find_discovery(self.params.vendor)
         flags = {**_COMMON_FLAGS, **discovery.flags}
@@ -112,7 +114,9 @@ class Init(Command):
         print(f"Wrote {self._path}:\n\n{text}")
         for note in account.notes:
             say(note)
-        print(f"To start the cluster, which incurs charges: {self.line('start', self._template)}")
+        is_free = get_capabilities(ComponentRef(type=provider)).billed is False
+        cost = "" if is_free else ", which incurs charges"
+        print(f"To start the cluster{cost}: {self.line('start', self._template)}")
         return 0
 
     @property

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import time
 from collections.abc import Iterable, Iterator, Sequence
@@ -14,6 +13,7 @@ from elasticluster._util.parsing import format_duration
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.data import print_json
 from elasticluster.cli.render import format_table
+from elasticluster.cli.spreadsheet import format_text
 from elasticluster.exceptions import StateError
 from elasticluster.naming import printable
 
@@ -27,7 +27,6 @@ _SUMMARY_COLUMNS = (
     *("cluster", "state", "node_hours", "node_hours_accuracy", "cost", "cost_accuracy", "currency"),
     *("user", "jobs", "cpu_hours", "efficiency"),
 )
-_FORMULA_RE = re.compile(r"""(^|;)(?=[\s"]*[-+=@])""")  # in many locales, spreadsheets split at semicolons
 
 
 class ShowUsage(Command):
@@ -121,7 +120,7 @@ def _list_summary_rows(usage: Usage) -> Iterator[dict[str, Any]]:
 def _format_cell(key: str, value: object) -> object:
     """Return a CSV value that a spreadsheet does not evaluate and a terminal does not interpret."""
     if isinstance(value, str):
-        return _FORMULA_RE.sub(r"\1'", printable(value))
+        return format_text(value)
     if isinstance(value, int) and key in _TIMES:
         return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(value))
     return f"{value:.6f}".rstrip("0").rstrip(".") if isinstance(value, float) else value

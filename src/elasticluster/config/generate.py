@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
 from collections.abc import Mapping
 from dataclasses import replace
@@ -16,6 +17,7 @@ from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_MEMORY_MB
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
 from elasticluster.model import ComponentRef, NodeSpec
+from elasticluster.playbooks.software.roles.jupyterhub.files.passwords import estimate_memory
 from elasticluster.providers import registry
 from elasticluster.providers.ansible_provider import SETUP_KEYS, AnsibleSetupProvider
 from elasticluster.providers.base import AbstractCloudProvider
@@ -24,6 +26,8 @@ from elasticluster.providers.common.discovery import Discovery
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.common.keys import parse_string_list
 from elasticluster.providers.common.lookup import suggest_names
+from elasticluster.setup.accounts import count_guests
+from elasticluster.setup.guests import GUESTS, names_roster
 from elasticluster.setup.variables import known_variables
 
 Sections = dict[str, dict[str, str]]
@@ -71,6 +75,8 @@ class TemplateGenerator:
         self._elastic, self._max_workers = bool(max_workers or template.elastic), max_workers
         self._prefers_managed = bool(max_workers or template.autoscaler)
         self._setup_section = {**bundled.section(f"setup/{template.setup.section}")}
+        frontend = bundled.section(f"cluster/{system}/frontend")
+        self._frontend_section = {key: value for key, value in frontend.items() if key != "flavor"}
         self._cloud_keys, self._node_keys = (
             {key.name: key for key in keys} for keys in registry.cloud_keys(provider)
         )
@@ -80,6 +86,7 @@ class TemplateGenerator:
         discovery = self._discovery
         self._check_values(discovery.settings)
         self._reject_bare_variables(discovery.settings)
+        self._locate_roster(discovery.settings)
         discovery.connect()
         spec = self._choose_spec()
         distribution = self._provider.os_release(spec).get("ID", "")
@@ -100,8 +107,12 @@ class TemplateGenerator:
             chosen |= self._choose_autoscaler(name)
         chosen |= discovery.settings
         if self._provider.grants_identities and (self._prefers_managed or "autoscaler" in chosen):
-            self._size_frontend(spec)
+            self._size_frontend(
+                spec, max(FRONTEND_MEMORY_MB, self._setup.least_memory("frontend") + SERVICE_MEMORY_MB)
+            )
+        self._make_room_for_guests(spec, name)
         self._check_values(chosen)
+        discovery.frontend |= {key: chosen.pop(key, value) for key, value in self._frontend_section.items()}
         sections = {
             f"cloud/{name}": {"provider": self._provider_name},
             f"login/{name}": {},
@@ -186,14 +197,29 @@ class TemplateGenerator:
             return {}
         return {"autoscaler": "managed"}
 
-    def _size_frontend(self, spec: NodeSpec) -> None:
-        """Give the frontend a larger flavor than the workers, if the autoscaler would not fit otherwise."""
-        required = max(FRONTEND_MEMORY_MB, self._setup.least_memory("frontend") + SERVICE_MEMORY_MB)
-        if self._provider.node_vars(spec.flavor).get("memory_mb", required) >= required:
-            return
+    def _size_frontend(self, spec: NodeSpec, required: int) -> bool:
+        """Give the frontend a flavor with `required` MB if it has less, and return whether there is one."""
+        current = self._discovery.frontend.get("flavor", spec.flavor)
+        if self._provider.node_vars(current).get("memory_mb", required) >= required:
+            return True
         candidates = (replace(spec, flavor=flavor) for flavor in self._discovery.list_flavors())
         if found := next((item for item in candidates if self._fits(item, required)), None):
-            self._discovery.frontend["flavor"] = found.flavor  # otherwise, preflight explains the problem
+            self._discovery.frontend["flavor"] = found.flavor
+        return bool(found)
+
+    def _make_room_for_guests(self, spec: NodeSpec, name: str) -> None:
+        guests = count_guests(self._setup.environment["frontend"])
+        if guests and not self._size_frontend(spec, required := estimate_memory(guests)):
+            self._discovery.notes.append(
+                f"{guests} guests need at least {required / 1024:.1f} GB of memory to work at once. "
+                f"Set a larger `flavor` in [cluster/{name}/frontend]."
+            )
+
+    def _locate_roster(self, settings: dict[str, str]) -> None:
+        """Make a roster's path absolute, because the new template is written to another directory."""
+        for key, value in settings.items():
+            if key.endswith(f"_var_{GUESTS}") and names_roster(value):
+                settings[key] = os.path.abspath(os.path.expanduser(value))  # noqa: PTH100, PTH111 - never raise
 
     def _check_support(self, spec: NodeSpec) -> None:
         self._setup.check_images(dict.fromkeys(_KINDS, self._provider.os_release(spec)))

@@ -19,5 +19,10 @@ EXTRAS: Mapping[str, tuple[str, str]] = {
 }
 """The SDK module that each provider requires, and the extra that installs it."""
 
-VENDORS: Mapping[str, str] = {"aws": "ec2_boto", "google": "google", "openstack": "openstack"}
+VENDORS: Mapping[str, str] = {
+    "aws": "ec2_boto",
+    "docker": "docker",
+    "google": "google",
+    "openstack": "openstack",
+}
 """The providers that `init` offers, by the name that it accepts."""

@@ -62,6 +62,7 @@ def test_default_config_has_a_ready_to_use_slurm_template(path: Path) -> None:
     assert configuration.problems() == []
     assert configuration.template_names() == [
         "autoscaling",
+        "classroom",
         "elastic",
         "ganglia",
         "glusterfs",
@@ -89,6 +90,7 @@ def test_examples_in_the_default_config_load_when_uncommented(path: Path) -> Non
     assert configuration.problems() == []
     assert configuration.template_names() == [
         "autoscaling",
+        "classroom",
         "elastic",
         "ganglia",
         "glusterfs",
@@ -107,6 +109,7 @@ def test_examples_in_the_default_config_load_when_uncommented(path: Path) -> Non
     ]
     setups = {configuration.template(name).setup.section for name in configuration.template_names()}
     assert setups == {
+        "classroom",
         "ganglia",
         "glusterfs",
         "gridengine",

@@ -26,7 +26,7 @@ def get_footprints(groups=(), **variables):
 
 @pytest.mark.parametrize("system", SYSTEMS, ids=lambda system: system.name)
 def test_footprint_lists_every_file_and_service_that_a_role_changes(system):
-    footprints = get_footprints(tuple(system.groups)).values()
+    footprints = get_footprints(tuple(system.groups), jupyterhub_https="yes").values()
     files, services = (
         [item for f in footprints for item in getattr(f, key)] for key in ("files", "services")
     )

@@ -41,7 +41,7 @@ from elasticluster.providers.common.ownership import delete_owned, is_owned
 from elasticluster.providers.common.provider import CommonCloudProvider
 from elasticluster.providers.common.public_keys import host_keys
 from elasticluster.providers.common.tags import to_strings, to_tags
-from elasticluster.providers.docker import baked_images, checks, images, labels, node
+from elasticluster.providers.docker import baked_images, checks, images, labels, node, ports
 from elasticluster.providers.docker.client import CONFLICT, Engine, call_ignoring_not_found
 from elasticluster.providers.docker.files import os_release, read_file
 from elasticluster.providers.docker.flavors import Flavor, custom_flavors, parse_flavor
@@ -84,6 +84,8 @@ class DockerProvider(CommonCloudProvider):
         billed=False,
         local_autoscaler=True,
         shares_home=True,
+        opens_ports=True,
+        discovery="elasticluster.providers.docker.discovery:DockerDiscovery",
         account_variables=(
             "DOCKER_HOST",
             "DOCKER_CONTEXT",
@@ -294,6 +296,7 @@ class DockerProvider(CommonCloudProvider):
             shared = self._shared_tags.get(tags.uuid, tags)
             mounts = self._mounts.get(tags.uuid, {"/home": node.volume_name(shared)})
             options = node.container_options(api, image, flavor, tags, shared, mounts)
+            ports.publish(options, request.spec)
             if not fuse:
                 del options["host_config"]["Devices"]
             container = _create_or_find(api, options, tags)

@@ -1,3 +1,10 @@
 ---
 jupyterhub_packages: []
 jupyterhub_index_url: ""
+jupyterhub_https: false
+jupyterhub_https_port: 443
+jupyterhub_domain: ""
+jupyterhub_acme_directory: https://acme-v02.api.letsencrypt.org/directory
+jupyterhub_acme_email: ""
+jupyterhub_certificate: ""
+jupyterhub_key_file: ""

@@ -14,3 +14,33 @@ argument_specs:
         description:
           - URL of the Python package index.
           - By default PyPI.
+      jupyterhub_https:
+        type: bool
+        default: false
+        description: Whether to serve the hub over HTTPS on all addresses. On clouds and Docker, C(open_ports) must list the port too.
+      jupyterhub_https_port:
+        type: int
+        default: 443
+        description: The HTTPS port. An ACME server connects only to port 443.
+      jupyterhub_domain:
+        type: str
+        default: ""
+        description:
+          - The hub's DNS name. Unless you supply a certificate, one is obtained and renewed by ACME, which accepts the authority's terms.
+          - By default the hub has a self-signed certificate.
+      jupyterhub_acme_directory:
+        type: str
+        default: https://acme-v02.api.letsencrypt.org/directory
+        description: Directory URL of the only ACME server to use.
+      jupyterhub_acme_email:
+        type: str
+        default: ""
+        description: Contact address for the ACME account.
+      jupyterhub_certificate:
+        type: str
+        default: ""
+        description: Absolute path of a PEM file on the local host, with the hub's certificate followed by its chain.
+      jupyterhub_key_file:
+        type: str
+        default: ""
+        description: Absolute path of that certificate's unencrypted private key.

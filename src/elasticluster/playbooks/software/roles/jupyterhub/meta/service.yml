@@ -3,6 +3,11 @@ class: software
 groups:
   jupyterhub:
     nodes: 1+
+    footprint_if:
+      jupyterhub_https:
+        services: [jupyterhub-https.service]
+        files: [/etc/systemd/system/jupyterhub-https.service]
+        data: [/var/lib/jupyterhub-https, /var/lib/private/jupyterhub-https]
 answers: jupyterhub
 pages:
   jupyterhub: {group: jupyterhub, port: 8000, path: /hub/, loopback: true}

@@ -4,7 +4,9 @@
     name: common
     tasks_from: packages
   vars:
-    common_install: "{{ ['python3-venv', 'ca-certificates', 'curl'] if common_system.family == 'debian' else [jupyterhub_python] }}"
+    common_install: >-
+      {{ (["python3-venv", "ca-certificates", "curl"] if common_system.family == "debian" else [jupyterhub_python])
+         + (["openssl"] if jupyterhub_https | bool else []) }}
 
 # The Python implementation of this proxy buffers responses and aborts them after 20 seconds.
 - name: Install JupyterHub's proxy from conda-forge
@@ -13,7 +15,16 @@
     tasks_from: conda
   vars:
     common_conda_prefix: "{{ jupyterhub_proxy_prefix }}"
-    common_conda_spec: {channels: [conda-forge], dependencies: [configurable-http-proxy>=4.6]}
+    common_conda_spec: "{{ jupyterhub_proxy_spec }}"
+
+- name: Install Caddy from conda-forge # Debian 12 has only 2.6, and Enterprise Linux has none
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: conda
+  vars:
+    common_conda_prefix: "{{ jupyterhub_caddy_prefix }}"
+    common_conda_spec: "{{ jupyterhub_caddy_spec }}"
+  when: jupyterhub_https | bool
 
 - name: Install JupyterHub and JupyterLab
   elasticluster_script:

@@ -7,10 +7,13 @@
 
     - name: Generate JupyterHub passwords
       elasticluster_script:
-        name: passwords.sh
-        args: [/etc/jupyterhub/passwords, "{{ jupyterhub_users }}"]
-      register: jupyterhub_passwords
-      changed_when: jupyterhub_passwords.stdout != ""
+        name: passwords.py
+        args:
+          - update
+          - "{{ elasticluster.uuid }}"
+          - "{{ elasticluster.nodes[inventory_hostname].memory_mb | default(0) | int }}"
+          - "{{ jupyterhub_users }}"
+        json: true
 
     - name: Offer the conda environment as a kernel # if it has ipykernel
       elasticluster_script:
@@ -47,4 +50,16 @@
         name: jupyterhub
         files: [/etc/jupyterhub/jupyterhub_config.py, /etc/systemd/system/jupyterhub.service]
         ready: "{{ jupyterhub_probe }}"
-        timeout: 180
+        timeout: 600
+
+    - name: Serve JupyterHub over HTTPS
+      ansible.builtin.include_tasks: https.yml
+      when: jupyterhub_https | bool
+
+    - name: Stop serving JupyterHub over HTTPS
+      elasticluster_script:
+        cmd: '[ ! -e "$2" ] || { systemctl disable --now --quiet "${2##*/}" && rm -rf "$1" "$2" && echo changed; }'
+        args: ["{{ jupyterhub_https_directory }}", /etc/systemd/system/jupyterhub-https.service]
+      register: jupyterhub_closed
+      changed_when: jupyterhub_closed.stdout == "changed"
+      when: not jupyterhub_https | bool

@@ -1,8 +1,16 @@
 ---
 jupyterhub_prefix: /opt/jupyterhub
 jupyterhub_proxy_prefix: /opt/jupyterhub-proxy
+jupyterhub_caddy_prefix: /opt/jupyterhub-caddy
 jupyterhub_python: "{{ 'python3.12' if common_system.name == 'redhat-9' else 'python3' }}"
-jupyterhub_requirements: ["jupyterhub>=5,<7", "jupyterlab>=4,<5"]
+jupyterhub_requirements: ["jupyterhub>=5,<7", "jupyterlab>=4,<5", "jupyterhub-systemdspawner>=1.0.2,<2"]
+jupyterhub_proxy_spec: {channels: [conda-forge], dependencies: [configurable-http-proxy>=4.6]}
+jupyterhub_caddy_spec: {channels: [conda-forge], dependencies: ["caddy>=2.10,<3"]}
 jupyterhub_users: >-
   {{ ([elasticluster.nodes[inventory_hostname].image_user] + common_users | default({}) | list) | reject("eq", "root") | unique }}
 jupyterhub_probe: curl --disable --silent --show-error --fail --noproxy 127.0.0.1 http://127.0.0.1:8000/hub/health
+
+jupyterhub_https_directory: /etc/jupyterhub/https # also in files/https.py
+jupyterhub_certificate_source: "{{ 'files' if jupyterhub_certificate else 'acme' if jupyterhub_domain else 'self-signed' }}"
+# With ACME, the self-signed certificate serves requests for the node's address.
+jupyterhub_key_pair: "{{ jupyterhub_https_directory }}/{{ 'custom' if jupyterhub_certificate else 'self-signed' }}"

@@ -1,0 +1,103 @@
+# ruff: noqa: INP001 - runs on nodes
+"""Keep one password file per user, readable only by that user. Only `list` and `reset` print passwords.
+
+usage: passwords.py update CLUSTER MEMORY_MB USER...
+       passwords.py list
+       passwords.py reset USER...
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import pwd
+import secrets
+import sys
+from pathlib import Path
+
+from elasticluster.playbooks.nodelib import report, run
+from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
+from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
+
+PASSWORDS = Path("/etc/jupyterhub/passwords")
+REVOKED = Path("/etc/jupyterhub/revoked")  # the hub ends the sessions of the users named here
+LETTERS = "abcdefghjkmnpqrstuvwxyz"  # easy to read from paper, and text to any spreadsheet
+
+
+def estimate_memory(guests: int) -> int:
+    """Return the megabytes for the hub, a scheduler, and a notebook server and an idle kernel per guest."""
+    return 1500 + 200 * guests
+
+
+def write_password(user: str) -> None:
+    password = "-".join("".join(secrets.choice(LETTERS) for _ in range(4)) for _ in range(4))
+    new = PASSWORDS / f".{os.getpid()}.new"
+    new.unlink(missing_ok=True)
+    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o400), "w") as file:
+        os.fchown(file.fileno(), pwd.getpwnam(user).pw_uid, 0)
+        file.write(f"{password}\n")
+    new.replace(PASSWORDS / user)
+
+
+def log_out(user: str) -> None:
+    """End a user's sessions, and stop their notebook server, which would go on serving open ones."""
+    REVOKED.mkdir(mode=0o700, exist_ok=True)
+    (REVOKED / user).touch()
+    with contextlib.suppress(KeyError):  # the account was deleted
+        run("systemctl", "stop", f"jupyter-{pwd.getpwnam(user).pw_uid}.service", timeout=120)
+
+
+def list_users() -> list[str]:
+    return sorted(path.name for path in PASSWORDS.glob("[!.]*") if path.stat().st_size)
+
+
+def update(cluster: str, memory_mb: str, *named: str) -> None:
+    accounts = {user.pw_name for user in pwd.getpwall()}
+    guests = (list_accounts(cluster) or {"current": {}})["current"].keys() & accounts
+    PASSWORDS.mkdir(parents=True, exist_ok=True)
+    wanted, present = {*named, *guests}, {*list_users()}
+    for user in present - wanted:
+        log_out(user)
+        (PASSWORDS / user).unlink()
+    for user in wanted - present:
+        write_password(user)
+    if wanted != present:
+        run("sync", "--file-system", str(PASSWORDS), timeout=120)  # a handout must survive a power failure
+    available = int(memory_mb) or os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 20
+    needed = estimate_memory(len(guests))
+    warning = (
+        f"{len(guests)} guests need at least {needed / 1024:.1f} GB of memory to work at once, "
+        f"but {{nodes}} has {available / 1024:.1f} GB."
+    )
+    warnings = [warning] if guests and needed > available else []
+    report(changed=wanted != present, elasticluster_summary={"warnings": warnings})
+
+
+def print_passwords() -> None:
+    people = {}
+    with contextlib.suppress(PermissionError):  # another node serves /home
+        people = load(PEOPLE) or {}
+    users = [
+        {
+            "user": user,
+            "password": (PASSWORDS / user).read_text(errors="replace").strip(),
+            **{key: people.get(user, {}).get(key, "") for key in ("name", "email")},
+        }
+        for user in list_users()
+    ]
+    report(users=users, https=describe_https())
+
+
+def main(verb: str, *args: str) -> None:
+    if verb == "update":
+        return update(*args)
+    if verb == "reset" and {*args} <= {*list_users()}:  # otherwise, the caller reports the unknown names
+        for user in args:
+            write_password(user)
+            log_out(user)
+        run("sync", "--file-system", str(PASSWORDS), timeout=120)
+    return print_passwords()
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,56 @@
+# ruff: noqa: INP001 - ElastiCluster loads this file by path
+"""Validation of the HTTPS settings before any instance is created."""
+
+from __future__ import annotations
+
+import re
+import ssl
+from pathlib import Path
+from typing import Any
+
+_FILES = ("jupyterhub_certificate", "jupyterhub_key_file")
+_RULES = {
+    "jupyterhub_domain": (
+        r"(?i)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]+",
+        "a DNS name such as hub.example.org, without https://, a port or a path",
+    ),
+    "jupyterhub_acme_directory": (r"https://[^\s{}]+", "a URL such as https://HOST/directory"),
+    "jupyterhub_acme_email": (r"[^\s@{}]+@[^\s@{}]+", "an e-mail address"),
+    **dict.fromkeys(_FILES, (r"~?/.*", "an absolute path")),
+}
+_OWN_PORTS = (22, 8000, 8001, 8002)
+_PORTS = range(1, 65536)
+
+
+def variable_problem(name: str, value: Any) -> str:
+    """Return an error message if a role variable has an invalid value."""
+    if name == "jupyterhub_https_port" and (value not in _PORTS or value in _OWN_PORTS):
+        return "expected a port such as 443; SSH and the hub itself use 22 and 8000-8002"
+    if name not in _RULES or "{{" in str(value) or (not value and name != "jupyterhub_acme_directory"):
+        return ""
+    pattern, expected = _RULES[name]
+    if not re.fullmatch(pattern, str(value)):
+        return f"expected {expected}"
+    return f"file '{value}' not found" if name in _FILES and not Path(value).expanduser().is_file() else ""
+
+
+def cluster_problem(_sizes: dict[str, int], variables: dict[str, Any]) -> str:
+    """Return an error message if the variables do not fit together."""
+    paths = [variables.get(name) for name in _FILES]
+    if not variables.get("jupyterhub_https"):
+        unused = "jupyterhub_https" not in variables and (variables.get("jupyterhub_domain") or any(paths))
+        return (
+            "a domain or certificate for JupyterHub also needs `frontend_var_jupyterhub_https=yes`"
+            if unused
+            else ""
+        )
+    if any(paths) and not all(paths):
+        return f"set both {' and '.join(_FILES)}"
+    if not any(paths) or any("{{" in path or variable_problem(_FILES[0], path) for path in map(str, paths)):
+        return ""
+    certificate, key = (Path(str(path)).expanduser() for path in paths)
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key, password="")
+    except ssl.SSLError:
+        return f"expected a PEM certificate in '{certificate}', and its unencrypted private key in '{key}'"
+    return ""

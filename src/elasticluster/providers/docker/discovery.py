@@ -1,0 +1,30 @@
+"""The defaults that `init` uses for local containers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from elasticluster.model import NodeSpec
+from elasticluster.providers.common.discovery import Discovery
+from elasticluster.providers.docker.client import Engine
+from elasticluster.providers.docker.images import RELEASES
+
+_SIZES_GB = (2, 4, 8, 12, 16, 24, 32, 48, 64)
+
+
+class DockerDiscovery(Discovery):
+    """Offers the built-in images, and the flavors that fit on the engine's host."""
+
+    def connect(self) -> None:
+        with Engine(self.settings.get("docker_host", "")).use("query the container engine") as api:
+            info = api.info()
+        self._cpus, self._memory_gb = int(info["NCPU"]), int(info["MemTotal"]) / 2**30
+
+    def list_flavors(self) -> Sequence[str]:
+        return [f"{min(size // 2, self._cpus)}cpu-{size}ram" for size in _SIZES_GB if size <= self._memory_gb]
+
+    def list_images(self) -> Sequence[str]:
+        return [*RELEASES]
+
+    def can_boot(self, spec: NodeSpec) -> bool:
+        return True

@@ -1,0 +1,89 @@
+"""The variables for a class: guests, their memory limit, and HTTPS."""
+
+import pytest
+from tests.support.e2e.certificates import write_certificate
+
+from elasticluster.conf._preflight import find_problems
+from elasticluster.config.differences import differences, merge_template
+from elasticluster.setup.formats import is_template
+from elasticluster.setup.guests import convert_guests
+
+GUESTS, HUB = "global_var_common_guests", "frontend_var_jupyterhub"
+
+
+def read(files, setup, default=""):
+    text = files.good.replace("slurm_master", f"slurm_master,jupyterhub\n{setup}")
+    text = text.replace("toy\nregion=north", "docker").replace("small", "1cpu-2ram")
+    return files.read(f"[DEFAULT]\n{default}\n{text}")
+
+
+def get_guests(record):
+    return convert_guests(record.setup.args["environment_vars"]["compute"]["common_guests"])
+
+
+def test_cluster_stores_the_people_and_needs_no_roster_file(files):
+    roster = files.folder / "class.csv"
+    roster.write_text("Ada\nAlan\n")
+    record = read(files, f"{GUESTS}=class.csv").template("slurm").to_record()
+    roster.write_text("Alan\n\nAda\n")
+    assert not differences(record, read(files, f"{GUESTS}=class.csv").template("slurm"))
+    roster.write_text("Alan\nAda\nGrace\n")
+    (edit,) = differences(record, read(files, f"{GUESTS}=class.csv").template("slurm"))
+    assert (edit.subject, edit.stored, edit.wanted) == (GUESTS, "Ada, Alan", "Ada, Alan, Grace")
+
+    roster.unlink()
+    configuration = read(files, f"{GUESTS}=class.csv")
+    template = configuration.template("slurm")
+    assert not differences(record, template)
+    assert [person["user"] for person in get_guests(merge_template(record, template))] == ["ada", "alan"]
+    assert ["not found" in warning.message for warning in template.warnings] == [True]
+    (problem,) = find_problems(configuration, "slurm")  # a new cluster cannot start
+    assert f"cannot read '{roster}'" in problem.message
+
+
+def test_names_are_never_taken_for_templates(files):
+    (files.folder / "class.csv").write_text("Name,Email\n{{ 7 }},a@a.example\n#jinja2:{% x %},b@a.example")
+    record = read(files, f"{GUESTS}=class.csv").template("slurm").to_record()
+    texts = [text for person in get_guests(record) for text in person.values()]
+    assert texts
+    assert not [text for text in texts if is_template(text) or text.startswith("#")]
+
+
+def test_roster_error_names_the_file_and_line(files):
+    (files.folder / "class.csv").write_text("Ada,a@a.example\nAlan,a@a.example\n")
+    (problem,) = find_problems(read(files, f"{GUESTS}=class.csv"), "slurm")
+    assert str(problem.at) == f"{files.folder}/class.csv:2"
+
+
+def test_guests_and_https_are_not_inherited_from_the_default_section(files):
+    template = read(files, "", default=f"{GUESTS}=30\n{HUB}_https=yes").template("slurm")
+    assert template.setup.args["environment_vars"] == {"frontend": {}, "compute": {}}
+
+
+@pytest.mark.parametrize(
+    ("setup", "reason"),
+    [
+        (f"{GUESTS}=[Ada Lovelace, no]\nglobal_var_common_admins=ada-lovelace", ""),
+        (f"{GUESTS}=30\nfrontend_var_common_user_memory=25%", ""),
+        (f"{GUESTS}=-1", "a count from 0"),
+        (f"{GUESTS}=ada,alan", "names in brackets"),
+        ("frontend_var_common_guests=3", "the same on all nodes"),
+        (f"{GUESTS}=3\nglobal_var_common_shared_home=none", "needs a shared /home"),
+        ("frontend_var_common_user_memory=2048", "such as 512M"),
+        ("frontend_var_common_user_memory=2M", "at least 256M"),
+        (f"{HUB}_domain=hub.example.org", "jupyterhub_https=yes"),
+        (f"{HUB}_https=yes\n{HUB}_domain=https://hub.example.org", "a DNS name"),
+        (f"{HUB}_https=yes\n{HUB}_https_port=8000", "a port such as 443"),
+        (f"{HUB}_https=yes\n{HUB}_certificate=DIR/a.crt", "set both"),
+        (
+            f"{HUB}_https=yes\n{HUB}_certificate=DIR/a.crt\n{HUB}_key_file=DIR/b.key",
+            "unencrypted private key",
+        ),
+        (f"{HUB}_https=yes\n{HUB}_certificate=DIR/a.crt\n{HUB}_key_file=DIR/a.key", ""),
+    ],
+)
+def test_invalid_setting_gets_one_error(files, setup, reason):
+    for name in "ab":
+        write_certificate(files.folder / name, "127.0.0.1")
+    problems = find_problems(read(files, setup.replace("DIR", str(files.folder))), "slurm")
+    assert [reason in problem.message for problem in problems] == [True] * bool(reason), problems
