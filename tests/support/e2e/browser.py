@@ -97,13 +97,19 @@ def call(address: str, body: Any = None, method: str = "POST") -> Any:
 
 
 @contextmanager
-def browser(profile: Path) -> Iterator[Browser]:
-    """Run a browser with its own profile directory."""
-    arguments = [*ARGUMENTS, f"--user-data-dir={profile}"]
+def browser(profile: Path, *options: str, authority: Path | None = None) -> Iterator[Browser]:
+    """Run a browser with its own profile directory, which trusts the CA certificate in `authority`."""
+    arguments, environment = [*ARGUMENTS, *options, f"--user-data-dir={profile}"], {**os.environ}
+    if authority:
+        environment["HOME"] = str(profile)
+        (store := profile / ".pki/nssdb").mkdir(parents=True)
+        for action in (["-N", "--empty-password"], ["-A", "-n", "test", "-t", "C,,", "-i", str(authority)]):
+            subprocess.run(["certutil", "-d", f"sql:{store}", *action], check=True)
     if os.geteuid() == 0:  # it would not start
         arguments.append("--no-sandbox")
     wanted = {"alwaysMatch": {"goog:chromeOptions": {"args": arguments}}}
-    with subprocess.Popen(["chromedriver", "--port=0"], stdout=subprocess.PIPE, text=True) as driver:
+    command = ["chromedriver", "--port=0"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment) as driver:
         try:
             port = next(found[1] for line in driver.stdout if (found := re.search(r"on port (\d+)\.", line)))
             sessions = f"http://127.0.0.1:{port}/session"
