@@ -255,8 +255,10 @@ class OpenPorts:
 
     Attributes:
         kinds: the ports by node kind.
-        sources: the networks in ``ssh_from``. If empty, only the cloud's firewall limits the sources.
-        closed: ports that the template no longer lists, whose rules must be removed.
+        sources: the networks in ``open_ports_from``, or else in ``ssh_from``. If empty, only the cloud's
+            firewall limits the sources.
+        closed: the rules that must be removed: ports that the template no longer lists, and entries such as
+            ``80/tcp from 0.0.0.0/0`` for sources that it no longer lists.
     """
 
     kinds: Mapping[str, tuple[str, ...]] = field(default_factory=dict)

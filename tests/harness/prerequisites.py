@@ -37,6 +37,10 @@ PREREQUISITES = {
     "rsync": (_probe_programs("rsync"), "install rsync"),
     "fish": (_probe_programs("fish"), "install fish"),
     "browser": (_probe_programs("chromedriver"), "install Chromium and chromedriver"),
+    "pebble": (
+        _probe_programs("pebble", "pebble-challtestsrv", "certutil"),
+        "install Pebble and the NSS tools",
+    ),
     "maven": (_probe_programs("mvn"), "install Maven"),
     "npm": (_probe_programs("npm", "node"), "install Node.js and npm"),
     "qemu": (

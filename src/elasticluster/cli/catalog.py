@@ -32,6 +32,8 @@ GROUPS = {
         Entry("ssh", "remote:SshFrontend", "Log in to a node or run a command on it."),
         Entry("sftp", "remote:SftpFrontend", "Open an SFTP session to the cluster's frontend."),
         Entry("open", "pages:OpenPage", "Open a cluster's web interface in the browser."),
+        Entry("handout", "handout:PrintHandout", "Print the users' logins for JupyterHub."),
+        Entry("reset-password", "handout:ResetPassword", "Give a JupyterHub user a new password."),
         Entry("ssh-config", "ssh_config:PrintSshConfig", "Print an OpenSSH configuration for a cluster."),
         Entry("gc3pie-config", "gc3pie:GC3PieConfig", "Print a GC3Pie configuration for a cluster."),
     ),

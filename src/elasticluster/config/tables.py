@@ -95,14 +95,16 @@ NODE_STORAGE_KEYS = (
 )
 """Per-kind keys that apply to running nodes too."""
 
-OPEN_PORTS = Key(
-    "open_ports", "list", help="ports to open to the `ssh_from` networks, such as 8000-8010 or 5000/udp"
+OPEN_PORTS = Key("open_ports", "list", help="ports to open besides SSH, such as 8000-8010 or 5000/udp")
+OPEN_PORTS_FROM = Key(
+    "open_ports_from", "list", help="networks (CIDR) that may reach `open_ports`; defaults to those of SSH"
 )
 
 KIND_KEYS = (
     Key("hourly_cost", "float", minimum=0, help="price of one node per hour; overrides the cloud's price"),
     Key("scale_down_after", "duration", help="idle time after which an elastic node is removed; 5m if unset"),
     OPEN_PORTS,
+    OPEN_PORTS_FROM,
 )
 """Per-kind keys that are not launch settings."""
 

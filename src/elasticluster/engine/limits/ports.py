@@ -30,11 +30,13 @@ class Probe:
     """A command that a node runs to check for jobs.
 
     It runs a role's status script as the login user or, if `demand` is set, its demand script as root.
+    With `root`, a status script runs as root too.
     """
 
     node: str
     argv: tuple[str, ...]
     demand: bool = False
+    root: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -163,7 +163,7 @@ def _format_monitor_config(
         "idle": cluster.limits.pause_when_idle,
         "job_processes": rules.job_processes,
         "probes": [
-            {"argv": probe.argv if probe.demand else (*as_user, *probe.argv), "demand": probe.demand}
+            {"argv": (*(() if probe.demand or probe.root else as_user), *probe.argv), "demand": probe.demand}
             for probe in probes
             if probe.node == node.name
         ],

@@ -57,6 +57,7 @@ NODE_KEYS: tuple[Key, ...] = (
         help="node size, such as `2cpu-4ram` (2 CPUs, 4 GiB of memory), or a name defined in `flavors`",
         check=_validate_flavor,
     ),
+    Key("open_ports", "list", help="ports to publish on 127.0.0.1, or on an address as in 0.0.0.0:443"),
 )
 """Docker-specific keys for ``[cluster/NAME]`` and ``[cluster/NAME/KIND]``."""
 
