@@ -99,7 +99,7 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
 
 def find_hub(handle: Handle) -> Page:
     """Return JupyterHub's page, or raise UsageError."""
-    pages: Sequence[Page] = handle.cluster.pages()
+    pages = handle.context().setup.pages(handle.record)
     if page := next((page for page in pages if page.name == _HUB), None):
         return page
     raise UsageError(
