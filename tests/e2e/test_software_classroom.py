@@ -3,6 +3,7 @@
 import csv
 import hashlib
 import json
+import shlex
 import socket
 import ssl
 import time
@@ -10,6 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from urllib.error import HTTPError
 
 import pytest
+from tests.support.docs.blocks import ROOT, blocks_of
 from tests.support.e2e.browser import browser
 from tests.support.e2e.certificates import write_certificate
 from tests.support.e2e.custom_playbook import wait_for
@@ -210,6 +212,17 @@ def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classr
     ]
 
 
+def test_files_are_handed_out_and_collected_as_documented(classroom):
+    hand_out, collect = (block.text for block in blocks_of(ROOT / "docs/teaching.md")[-2:])
+    classroom.ssh("mkdir week1 && echo question >week1/task")
+    classroom.ssh("set -e\n" + hand_out.partition("elasticluster ssh physics\n")[2])
+    classroom.ssh("sudo -iu jg sh -c 'echo answer >>week1/task'")
+    command = shlex.split(collect)[4]
+    assert classroom.ssh(f"{command} | tar -xzO jg/week1/task jg2/week1/task").split() == [
+        *("question", "answer", "question")
+    ]
+
+
 def test_thirty_students_log_in_at_once_and_run_a_cell(classroom):
     def attend(login):
         student = classroom.connect(login["user"])
@@ -226,7 +239,7 @@ def test_thirty_students_log_in_at_once_and_run_a_cell(classroom):
 def test_password_and_certificate_survive_pause_and_resume_without_the_roster(classroom):
     logins = classroom.read_handout()
     (classroom.teacher.home / "roster.csv").unlink()
-    classroom.teacher.ok("pause", "--force", "physics")
+    classroom.teacher.ok("pause", "--yes", "physics")
     classroom.change("resume")
     assert classroom.read_handout() == logins
     student = classroom.connect("jg")

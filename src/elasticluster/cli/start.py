@@ -268,6 +268,10 @@ def print_summary(command: Command, cluster: Cluster) -> None:
             f"    {command.line('open', cluster.name, page)}\n" for page in dict.fromkeys(pages)
         )
         print(f"To open a web interface in your browser, run:\n\n{commands}", flush=True)
+    if "jupyterhub" in pages:
+        print(
+            f"To print the users' logins, run:\n\n    {command.line('handout', cluster.name)}\n", flush=True
+        )
 
 
 def print_verdict(command: Command, report: Report) -> int:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from ipaddress import ip_address
 from typing import Annotated
 
-from elasticluster._util.hints import CommandLine
+from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.ports import PortRange, split_address
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, decode_reply, within
@@ -159,11 +159,14 @@ def _list_warnings(cluster: ClusterRecord, node: NodeRecord, https: _Https | Non
 def _check_firewall(cluster: ClusterRecord, node: NodeRecord, port: int) -> Iterator[str]:
     opened, section = cluster.open_ports, f"[cluster/{cluster.template}/{node.kind}]"
     published = parse_string_list(node.spec.extra.get("open_ports"))
+    ssh_networks = {*parse_string_list(cluster.cloud.args.get("ssh_from"))} - {"0.0.0.0/0"}
+    start = suggest_start(cluster.template, cluster.name)
     is_local = get_capabilities(cluster.cloud).local_autoscaler
     if not (opened and _includes(published if is_local else opened.kinds.get(node.kind, ()), port)):
-        yield f"Port {port} is closed. Set `open_ports={port}` in {section}, and run `start`."
-    elif not (is_local or {*opened.sources} - {*parse_string_list(cluster.cloud.args.get("ssh_from"))}):
+        step = "start a new cluster" if is_local else f"run: {start}"
+        yield f"Port {port} is closed. Set `open_ports={port}` in {section}, and {step}"
+    elif not (is_local or {*opened.sources} - ssh_networks):
         yield (
             f"Port {port} is open only to the networks that may use SSH. To admit everyone, set "
-            f"`open_ports_from=0.0.0.0/0` in {section}, and run `start`."
+            f"`open_ports_from=0.0.0.0/0` in {section}, and run: {start}"
         )

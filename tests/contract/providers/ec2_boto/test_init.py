@@ -40,6 +40,27 @@ def test_init_writes_the_aws_profile_and_region_to_the_template(init, ec2, monke
     assert {call for call in ec2.calls() if call and not call.startswith(("Describe", "Get"))} == set()
 
 
+def test_classroom_gets_a_frontend_with_room_for_the_roster(init, ec2, monkeypatch):
+    log_in_to_aws(init.home, ec2)
+    monkeypatch.chdir(init.home)
+    (init.home / "roster.csv").write_text("".join(f"s{number}@example.org\n" for number in range(30)))
+    settings = [
+        "global_var_common_guests=roster.csv",
+        "volumes=physics:50:/home",
+        "open_ports_from=0.0.0.0/0",
+    ]
+    options = ["--name=physics", "--system=classroom", "--max-workers=10"]
+    init.ok("aws", *options, *(f"--set={setting}" for setting in settings))
+    monkeypatch.chdir("/")
+    template = make_creator(init.home / ".elasticluster/config").configuration.template("physics")
+    assert [kind.spec.flavor for kind in template.kinds.values()] == ["m7i-flex.large", "t3.small"]
+    assert (template.open_ports.kinds, template.open_ports.sources) == (
+        {"frontend": ("443/tcp",)},
+        ("0.0.0.0/0",),
+    )
+    assert not template.warnings
+
+
 def test_environment_credentials_are_not_written_to_config(init, ec2, monkeypatch):
     assert "aws configure" in init.fail(77, "aws")
     monkeypatch.setenv("AWS_ACCESS_KEY_ID", ec2.access_key)

@@ -47,13 +47,13 @@ RESERVED = """
 
 
 def load(name: str) -> Any:
-    """Return the contents of one of the two files, or None if it does not exist."""
+    """Return the contents of one of the two files, or None if this node cannot see it."""
     path = HOME / DIRECTORY / name
     try:
         for directory in (HOME, path.parent):
             os.scandir(directory).close()  # makes an NFS client revalidate its cache
         return json.loads(path.read_text())
-    except FileNotFoundError:
+    except (FileNotFoundError, PermissionError):
         return None
     except ValueError:
         sys.exit(f"{path} is damaged: restore it, or delete it to match guests to home directories by name")

@@ -74,9 +74,7 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
 
 
 def print_passwords() -> None:
-    people: dict[str, dict[str, str]] = {}
-    with contextlib.suppress(PermissionError):  # another node serves /home
-        people = load(PEOPLE) or {}
+    people = load(PEOPLE) or {}
     users = [
         {
             "user": user,
