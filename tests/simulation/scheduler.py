@@ -10,6 +10,7 @@ class Scheduler:
     Attributes:
         workers: instance IDs by node name.
         states: node states other than ``up``, by node name.
+        interrupted: IDs of the instances that have received a Spot interruption notice.
         before_close: called just before nodes are closed, to provoke races.
         mangle: transforms the demand script's output.
         usage: the usage script's output.
@@ -20,6 +21,7 @@ class Scheduler:
         self.workers, self.states, self.queue, self.ignored = {}, {}, [], []
         self.before_close, self.mangle = lambda: None, str
         self.usage, self.placements = {"jobs": []}, {}
+        self.interrupted = set()
         self._nodes, self._ids = nodes, itertools.count(101)
 
     def register(self, nodes):
@@ -44,6 +46,16 @@ class Scheduler:
                 self._nodes.jobs.update(idle[:width])
                 self.queue.remove(job)
 
+    def interrupt(self, name):
+        """Drain a worker as its Spot watcher does. Its job keeps running until `requeue` is called."""
+        self.states[name] = "down"
+        self.interrupted.add(self.workers[name])
+
+    def requeue(self, key):
+        if key in self._nodes.jobs:
+            self._nodes.jobs.remove(key)
+            self.submit()
+
     def finish_jobs(self):
         self._nodes.jobs -= {*self.workers.values()}
 
@@ -59,6 +71,8 @@ class Scheduler:
         for name, key in self.workers.items():
             busy = key in self._nodes.jobs
             nodes[name] = {"state": self.states.get(name, "up"), "busy": busy, "cpus": 0 if busy else 2}
+            if key in self.interrupted and nodes[name]["state"] == "down":
+                nodes[name]["interrupted"] = True
         return {"nodes": nodes, "jobs": self.queue, "ignored": self.ignored}
 
     def _close(self, *names):

@@ -59,6 +59,7 @@ class _Node(_Size):
     busy: bool
     idle_seconds: _Amount = None
     last_job_seconds: _Amount = None
+    interrupted: bool = False
 
     def convert(self) -> NodeLoad:
         return NodeLoad(
@@ -67,6 +68,7 @@ class _Node(_Size):
             free=self.complete(cpus=int(not self.busy)),
             idle_seconds=self.idle_seconds,
             last_job_seconds=self.last_job_seconds,
+            interrupted=self.interrupted,
         )
 
 

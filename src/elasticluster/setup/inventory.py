@@ -18,6 +18,7 @@ from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.open_ports import describe_ports
 from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, exclude_ca_key
 from elasticluster.setup.settings import Settings
+from elasticluster.setup.spot import list_spot_systems
 from elasticluster.setup.storage import (
     add_bucket_keys,
     build_storage_group,
@@ -204,6 +205,7 @@ def _describe_cluster(
         "systems": [
             *list_fabric_systems(job.cluster, groups),
             *list_storage_systems(job.cluster),
+            *list_spot_systems(job.cluster, settings),
             *(_describe_system(one, groups) for one in systems),
         ],
         "storage": describe_storage(job),

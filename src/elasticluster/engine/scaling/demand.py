@@ -39,6 +39,7 @@ class NodeLoad:
     Attributes:
         idle_seconds: time since it joined or last ran a job; None if unknown.
         last_job_seconds: time since a user's job last ended on it; None if unknown or never.
+        interrupted: whether it has drained itself because the cloud is about to reclaim its instance.
     """
 
     state: Availability
@@ -46,6 +47,7 @@ class NodeLoad:
     free: Size
     idle_seconds: float | None = None
     last_job_seconds: float | None = None
+    interrupted: bool = False
 
     @property
     def available(self) -> bool:

@@ -34,6 +34,7 @@ _RESERVATION_TIMEOUT = 900  # seconds that an idle node is kept for a job that d
 _PROBATION = 900  # seconds after which the loss of a working instance is no longer blamed on its launch
 _LOSS_HOURS = 6  # how long a lost worker counts towards the back-off
 _INTERRUPTED = "its removal was interrupted"
+_RECLAIMED = "it received a Spot interruption notice"
 _JOINING = frozenset({NodeState.CREATING, NodeState.RUNNING, NodeState.REACHABLE})
 
 
@@ -230,6 +231,7 @@ def _find_silent(
         if node.name in running and (node.kind in demand.kinds or node.name in demand.nodes)
     }
     silent = {name for name, load in workers.items() if not load or load.state is Availability.DOWN}
+    silent -= {name for name, load in workers.items() if load and load.interrupted}
     established = {node.name for node in cluster.nodes if node.name in workers and node.state in SET_UP}
     if len(silent & established) <= max(1, len(established) / 2):
         return dict.fromkeys(silent, _SILENCE_TIMEOUT)
@@ -262,13 +264,15 @@ class _KindPlanner:
             if node.state is NodeState.PAUSED and get_unsaved(node)
         }
         self._joining: list[str] = []
-        self._below_floor = self._headroom = 0
+        self._reclaimed: list[str] = []  # their jobs are still saving checkpoints
+        self._below_floor = self._replacements = self._headroom = 0
         self._blocked_reason = f"{kind} nodes cannot be added now"
 
     def remove_broken(
         self, instances: Mapping[str, Instance], silent: Mapping[str, float], unreachable: Collection[str]
     ) -> None:
         broken, skipped = {}, {*self._plan.leaving, *self._kept}
+        skipped.update(self._follow_spot_notices(instances))
         for name, node in self._nodes.items():
             if node.state is NodeState.REMOVED or node.untagged or name in skipped:
                 continue
@@ -296,6 +300,27 @@ class _KindPlanner:
         self._record_failures(broken)
         self._record_losses(established)
 
+    def _follow_spot_notices(self, instances: Mapping[str, Instance]) -> Iterator[str]:
+        """Remove the workers that the cloud is reclaiming, once their jobs have exited. Yield their names.
+
+        They delay no launch, because neither their launch nor a job is to blame.
+        """
+        plan = self._plan
+        for name, node in self._nodes.items():
+            load = self._demand.nodes.get(name)
+            if not (load and load.interrupted and node.state in SET_UP) or node.untagged:
+                continue
+            loss = _explain_loss(node, instances.get(name), load)
+            if load.busy and not loss:
+                self._reclaimed.append(name)
+                plan.problems.append(f"{name} has received a Spot interruption notice, and is draining")
+            else:
+                plan.discard[name] = plan.broken[name] = "; ".join(filter(None, (_RECLAIMED, loss)))
+                if get_unsaved(node) and not loss:
+                    self._kept[name] = load
+            self._trials.pop(name, None)
+            yield name
+
     def find_stuck_jobs(self) -> Mapping[str, int]:
         """Return ``{job group ID: job count}`` for the jobs that must not trigger any more launches.
 
@@ -319,11 +344,15 @@ class _KindPlanner:
             self._plan.problems.append(blocked)
         else:
             self._below_floor = max(0, min(self._limits.floor - self._count_staying(), headroom))
+            # The interrupted jobs return to the queue only once they have exited.
+            idle = sum(not load.busy for load in self._working.values())
+            needed = len(self._reclaimed) - idle - len(self._joining) - self._below_floor
+            self._replacements = max(0, min(needed, headroom - self._below_floor))
         return Pool(
             kind=self.kind,
             size=self._size,
             maximum=self._limits.maximum,
-            headroom=headroom - self._below_floor,
+            headroom=headroom - self._below_floor - self._replacements,
             blocked=blocked and self._blocked_reason,
             eager=not self._filter_queued(self._history.released_for),
         )
@@ -336,7 +365,7 @@ class _KindPlanner:
         for name in sorted(self._working, key=self._measure_idle):
             load = self._working[name]
             yield Bin(self.kind, load.free, name, empty=not load.busy)
-        for _ in range(len(self._joining) + self._below_floor):
+        for _ in range(len(self._joining) + self._below_floor + self._replacements):
             yield Bin(self.kind, self._size)
 
     def finish(self, packer: Packer) -> None:
@@ -349,9 +378,10 @@ class _KindPlanner:
         if not self._history.is_backing_off(self._now):
             plan.join += [name for name in self._joining if name not in plan.launching]
         self._report_failing_launches(packer)
-        if count := packer.added[self.kind] + self._below_floor:
+        if count := packer.added[self.kind] + self._below_floor + self._replacements:
             jobs = tuple(dict.fromkeys(packer.triggers.get(self.kind, ())))
             reasons = [f"the floor is {self._limits.floor}"] if self._below_floor else []
+            reasons += [f"the cloud is reclaiming {format_names(self._reclaimed)}"] * bool(self._replacements)
             reasons += [f"no room for queued jobs such as {format_names(jobs)}"] if jobs else []
             plan.add[self.kind] = Growth(
                 count=count, reason="; ".join(reasons), jobs=jobs, spare=self._headroom - count
@@ -508,7 +538,8 @@ class _KindPlanner:
                     )
             elif idle[name] >= timeout:
                 expired[name] = f"idle for {idle[name]:.0f} s"
-        names = [*expired][: max(0, self._count_staying() - self._limits.floor)]
+        surplus = min(self._count_staying() - self._limits.floor, len(idle) - len(self._reclaimed))
+        names = [*expired][: max(0, surplus)]
         self._plan.retire |= {name: expired[name] for name in names}
         if jobs := {packer.gathered[name] for name in names if name in packer.gathered}:
             self._history = replace(self._history, released_for=sorted(jobs))
@@ -536,7 +567,13 @@ class _KindPlanner:
         return any(load.busy for load in self._demand.nodes.values())
 
     def _count_staying(self) -> int:
-        removed = {*self._plan.discard, *self._plan.retire, *self._plan.leaving, *self._kept}
+        removed = {
+            *self._plan.discard,
+            *self._plan.retire,
+            *self._plan.leaving,
+            *self._kept,
+            *self._reclaimed,
+        }
         return sum(node.staying and name not in removed for name, node in self._nodes.items())
 
     def _measure_idle(self, name: str) -> float:

@@ -76,6 +76,7 @@ class Capacity:
             scheduling = {"onHostMaintenance": "TERMINATE", "automaticRestart": False}
         if market == SPOT:
             scheduling |= {"provisioningModel": "SPOT", "instanceTerminationAction": "STOP"}
+            scheduling["preemptionNoticeDuration"] = {"seconds": "120"}  # by default, there is no warning
         elif _is_dense(reservation):
             scheduling |= {"provisioningModel": "RESERVATION_BOUND", "instanceTerminationAction": "STOP"}
         affinity = {

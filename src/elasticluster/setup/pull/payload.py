@@ -17,6 +17,7 @@ from elasticluster.setup.inventory import build_run_inventory, inventory
 from elasticluster.setup.pull.runtime import pack_roles
 from elasticluster.setup.secrets import USER_KEY
 from elasticluster.setup.settings import Settings
+from elasticluster.setup.spot import ROLE as SPOT_ROLE
 from elasticluster.setup.strategy import select_strategy
 from elasticluster.setup.systems import ROLES, System
 
@@ -91,7 +92,7 @@ class Payloads:
     def _build_variables(self, systems: Sequence[System], member: str) -> dict[str, Json]:
         """Return the variables, without those that only other roles and node kinds use."""
         cluster, run = self._inventory["vars"]["elasticluster"], self._run["vars"]
-        used = _list_words([ROLES / "common", *(system.folder for system in systems)])
+        used = _list_words([ROLES / "common", ROLES / SPOT_ROLE, *(system.folder for system in systems)])
         secrets = {USER_KEY, *(name for system in systems for name in system.secrets)}
         configured = _select(self._inventory["hosts"][member], used)
         return {

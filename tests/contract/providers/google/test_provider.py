@@ -127,6 +127,7 @@ def test_instance_properties_match_configuration(cloud: Google, orders: Orders) 
     assert asked["labels"] == {"cost": "4711", "elasticluster_uuid": order.uuid}
     assert asked["tags"]["items"][1:] == ["web", "db"]
     assert asked["scheduling"]["provisioningModel"] == "SPOT"
+    assert asked["scheduling"]["preemptionNoticeDuration"] == {"seconds": "120"}
     assert asked["guestAccelerators"] == [{"acceleratorCount": 1, "acceleratorType": "nvidia-tesla-t4"}]
     assert asked["serviceAccounts"][0]["email"] == "me@example.org"
     assert asked["networkInterfaces"] == [

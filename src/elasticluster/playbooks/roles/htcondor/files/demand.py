@@ -21,9 +21,11 @@ from elasticluster.playbooks.roles.htcondor.files.members import requeue
 from elasticluster.playbooks.roles.htcondor.files.query import (
     HELD,
     IDLE,
+    INTERRUPTED,
     Ads,
     drain_node,
     find_lost,
+    get_drain_reason,
     get_node,
     get_state,
     group_by_node,
@@ -60,6 +62,8 @@ def describe_nodes(names: Collection[str]) -> dict[str, dict[str, Any]]:
         unassigned = get_partitionable(slots.get(name, []))
         free = {key: unassigned.get(attribute, 0) for key, attribute in RESOURCES.items()}
         nodes[name] = {"state": "drained" if state == "owner" else state, "busy": name in busy, **free}
+        if state == "drained" and get_drain_reason(slots[name]) == INTERRUPTED:
+            nodes[name]["interrupted"] = True
     fields = ("LastRemoteHost", "time() - EnteredCurrentStatus", "ElasticlusterCheck")
     for line in run("condor_history", "-limit", "500", "-af", *fields).stdout.splitlines():  # newest first
         match = re.fullmatch(r"(\S+) (\d+) undefined", line)

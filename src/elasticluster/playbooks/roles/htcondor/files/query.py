@@ -13,6 +13,7 @@ from elasticluster.playbooks.nodelib import LostJob, map_parallel, output, run
 IDLE, RUNNING, REMOVED, COMPLETED, HELD, TRANSFERRING, SUSPENDED = range(1, 8)  # values of JobStatus
 OCCUPIES_NODE = f"RemoteHost isnt undefined && member(JobStatus, {{{RUNNING}, {TRANSFERRING}, {SUSPENDED}}})"
 LEAVING = "elasticluster-leaving"  # the reason for our own drains
+INTERRUPTED = "elasticluster-lost: Spot interruption"  # that of a node that the cloud is about to reclaim
 STORAGE = "elasticluster-storage"  # begins the reason of a node that has drained itself over a failed bucket
 SLOT_ATTRIBUTES = (
     "Machine,MyAddress,MyCurrentTime,MonitorSelfTime,MonitorSelfAge,State,Start,Draining,DrainReason,JobId,"

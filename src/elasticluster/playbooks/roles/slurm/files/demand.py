@@ -22,6 +22,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
     ENDED,
     FAULT_RE,
+    INTERRUPTED,
     LEAVING,
     Fields,
     expand,
@@ -122,6 +123,8 @@ def describe_nodes(nodes: dict[str, Fields], jobs: list[Fields]) -> dict[str, An
             free["memory_mb"] -= int(node["AllocMem"])
             free["gpus"] -= parse_gpus(node.get("GresUsed", ""))[1]
             described[name] = {"state": get_state(node), "busy": name in busy, **free}
+            if node["Reason"].startswith(INTERRUPTED):
+                described[name]["interrupted"] = True
             if node.get("LastBusyTime", "").isdigit():
                 described[name]["idle_seconds"] = (
                     0 if name in busy else max(0, now - int(node["LastBusyTime"]))

@@ -28,6 +28,7 @@ from elasticluster.playbooks.nodelib import output, poll, report, report_busy, r
 from elasticluster.playbooks.roles.slurm.files.conf import PUSH_STAMP, has_unpushed_changes, list_absent
 from elasticluster.playbooks.roles.slurm.files.dispatch import pause_dispatch, requeue_lost_jobs
 from elasticluster.playbooks.roles.slurm.files.query import (
+    INTERRUPTED,
     LEAVING,
     LOST,
     OFFLINE,
@@ -148,14 +149,16 @@ def reconfigure(state: Path, conf: Path) -> bool:
 
 def tell(state: str, conf: str, *joining: str) -> None:
     absent = set(list_absent(Path(conf)))  # listed only if their slurmd has registered once more
+
+    def may_resume(name: str, worker: Worker) -> bool:
+        if joining and worker.reason == INTERRUPTED:  # only a full setup can have restarted its instance
+            return name in joining
+        return name in joining or (name not in absent and worker.reason.startswith((LEAVING, LOST)))
+
     changes = [
         reconfigure(Path(state), Path(conf)),
         recover_workers(read_input()),
-        resume_nodes(
-            lambda name, worker: (
-                name in joining or (name not in absent and worker.reason.startswith((LEAVING, LOST)))
-            )
-        ),
+        resume_nodes(may_resume),
     ]
     lost = requeue_lost_jobs()
     warnings = {

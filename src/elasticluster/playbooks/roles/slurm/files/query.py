@@ -28,6 +28,7 @@ OFFLINE = ("drain", "down", "fail")  # set by an administrator or by Slurm
 NOT_RESPONDING = "*"
 LEAVING = "elasticluster-leaving"  # the reason that we drain a node with
 LOST = "elasticluster-lost"  # the same, if its instance has stopped or cannot be reached
+INTERRUPTED = f"{LOST}: Spot interruption"  # the reason of a node that the cloud is about to reclaim
 STORAGE = "elasticluster-storage"  # begins the reason of a node that has drained itself over a failed bucket
 # Reasons that report a fault. Those from slurmd are recorded under root, like an administrator's.
 FAULT_RE = re.compile(

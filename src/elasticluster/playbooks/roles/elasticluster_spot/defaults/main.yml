@@ -1,0 +1,2 @@
+---
+elasticluster_spot_url: ""
