@@ -41,7 +41,7 @@ ONLINE = [
     *("resize a --add 1:compute -t b --yes", "remove-node a compute001 --yes", "pause a --yes", "resume a"),
     "extend a 1h",
     *("run b missing.sh", "run --attach a", "cp a:file ."),
-    *("help start", "logs a", "usage a --jobs"),
+    *("help start", "logs a", "usage a --jobs", "notify a", "handout a", "reset-password a nobody"),
     *("ssh a", "sftp a", "open a none", "ssh-config a", "gc3pie-config a", "completion bash", "volumes"),
     *(
         "gc --dry-run",

@@ -19,6 +19,7 @@ MASK = "********"
 
 _SECRET_NAME_RE = re.compile(
     r"""passw | passphrase | passcode | pwd | secret | token | bearer | credential | cookie | authorization
+    | ^notify_url$
     | (?<!com)(?<!by)pass(?![a-z])
     | (?<![a-z])(?:pw|sig|signature|sas)(?![a-z]) | (?<![a-z])auth$
     | (?:access|api|auth|encryption|munge|private|secret|signing)[\W_]?key

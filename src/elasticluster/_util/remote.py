@@ -43,11 +43,13 @@ class RemoteCommand(NamedTuple):
         argv: the program and its arguments, which no shell interprets.
         root: whether to run it as root.
         active: whether it counts as activity, which prevents an idle pause.
+        stdin: its input when only its output is requested. Unlike `argv`, this may hold a secret.
     """
 
     argv: Sequence[str]
     root: bool = False
     active: bool = False
+    stdin: bytes = b""
 
     def encode(self) -> str:
         """Return the line for the login shell."""

@@ -16,6 +16,7 @@ from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._locks import has_autoscaler, lock_autoscaler
 from elasticluster.cluster._managed.control import read_service_status
+from elasticluster.cluster._notifications import ScalingAlerts
 from elasticluster.cluster._queue_watch import QueueWatch
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.events import Event, Notice, Warned
@@ -92,6 +93,7 @@ class Autoscaler:
         self._last_pause: tuple[ClusterRecord, tuple[str, ...]] | None = None
         self._shutdown_deadline: float | None = None
         self._watch = QueueWatch()
+        self._alerts = ScalingAlerts()
         self._dashboard = Publisher()
         self._depth = 0
         self._stack = contextlib.ExitStack()
@@ -173,13 +175,13 @@ class Autoscaler:
         stop.wait(max(0, deadline - time.monotonic()))
 
     def step(self) -> bool:
-        """Run one autoscaling round, reporting errors as warnings.
+        """Run one autoscaling round, reporting errors as warnings and to the cluster's ``notify_url``.
 
         Return False if the cluster has been stopped or is no longer elastic, and True otherwise.
         """
         with self:
             try:
-                self.run_once()
+                plan = self.run_once()
             except ClusterNotFound:
                 self.cluster.listener(Notice(f"Cluster `{self.cluster.name}` has been stopped"))
                 return False
@@ -188,6 +190,9 @@ class Autoscaler:
             except ElastiClusterError as error:
                 self._needs_reload = True
                 self._report_error(error.message, Warned(str(error)))
+                self._alerts.observe_error(self._handle, error.message)
+            else:
+                self._alerts.observe_plan(self._handle, plan)
         if not self.cluster.record.elastic:
             self.cluster.listener(Notice(f"Cluster `{self.cluster.name}` is no longer elastic"))
         return bool(self.cluster.record.elastic)

@@ -13,8 +13,11 @@ def redact_record(
 ) -> tuple[ClusterRecord, tuple[str, ...]]:
     specs = (spec.extra for spec in record.specs)
     tables = (record.cloud.args, record.setup.args, record.extra, {"secrets": record.secrets}, *specs)
-    secrets = {*secrets, *collect_secrets(*tables, names=[n for n, key in cloud_keys.items() if key.secret])}
+    names = [name for name, key in cloud_keys.items() if key.secret]
+    secrets = {*secrets, *collect_secrets(*tables, {"notify_url": record.notify_url}, names=names)}
     removed = {f"secrets.{name}" for name in record.secrets}
+    if record.notify_url:
+        removed.add("notify_url")
     removed |= {f"{kind}.bucket_key_file" for kind, storage in record.node_storage.items() if storage.key}
 
     def redact(path: str, table: Mapping[str, Json], keys: Mapping[str, Key] = {}) -> dict[str, Json]:
@@ -41,6 +44,7 @@ def redact_record(
         nodes=tuple(replace(node, spec=redact_spec(node.spec)) for node in record.nodes),
         elastic={kind: replace(item, spec=redact_spec(item.spec)) for kind, item in record.elastic.items()},
         secrets={},
+        notify_url=None if record.notify_url else record.notify_url,
         node_storage={kind: replace(storage, key=None) for kind, storage in record.node_storage.items()},
         extra=redact("cluster", record.extra),
     ), tuple(sorted(removed))

@@ -67,6 +67,7 @@ class Template:
     limits: Limits = field(default_factory=Limits)
     autoscaler: ManagedAutoscaler | None = None
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
+    notify_url: str | None = field(default=None, repr=False)
     warnings: tuple[Problem, ...] = field(default=(), compare=False)
 
     @property
@@ -102,6 +103,7 @@ class Template:
             limits=self.limits,
             node_storage=self.node_storage,
             autoscaler=self.autoscaler,
+            notify_url=self.notify_url,
         )
 
     def with_counts(self, counts: Mapping[str, int]) -> Self:

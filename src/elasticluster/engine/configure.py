@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster.engine.events import Phase
 from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
+from elasticluster.engine.notifications import install_notifier
 from elasticluster.engine.operation import Context, Operation, require_provider
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.removal.unsaved import refresh_findings
@@ -72,6 +73,7 @@ def configure(
     remain in the cluster's services while the `joining` nodes are added.
     """
     try:
+        install_notifier(operation)
         if not joining:
             refresh_findings(operation)
         report = _run_setup(operation, options, joining, recovered)

@@ -83,7 +83,8 @@ class Runner:
 
     def output(self, target: SshTarget, command: RemoteCommand | str, timeout: float) -> str:
         """Run a command that must succeed, and return its standard output."""
-        status, stdout, stderr = self.run(target, command, timeout=timeout)
+        stdin = b"" if isinstance(command, str) else command.stdin
+        status, stdout, stderr = self.run(target, command, timeout=timeout, stdin=stdin)
         if status:
             reason = stderr.strip().rpartition("\n")[2].strip() or f"exit status {status}"
             raise CommandFailedError(target.name, reason, status)

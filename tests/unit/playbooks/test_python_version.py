@@ -17,6 +17,7 @@ SCRIPTS += sorted(PLAYBOOKS.glob("hosts/*.py"))
 SCRIPTS = [path for path in SCRIPTS if "ipython" not in path.parts]  # that role installs a newer Python
 PBS_MODULES = sorted(PLAYBOOKS.glob("roles/slurm/files/pbs/*.py"))
 MODULES = sorted([*PLAYBOOKS.glob("**/library/*.py"), *PLAYBOOKS.glob("run/*.py")])
+MODULES += sorted(PLAYBOOKS.glob("notify/*.py"))
 NEWER_METHODS = {"removeprefix", "removesuffix", "is_relative_to", "with_stem", "total", "pairwise"}
 
 

@@ -32,6 +32,7 @@ def find_secrets(record: ClusterRecord, access: ComponentRef) -> set[str]:
     tables = record.cloud.args, access.args, record.setup.args, record.extra, {"secrets": record.secrets}
     names = [name for name, key in _get_cloud_keys(record).items() if key.secret]
     secrets = collect_secrets(*tables, *(spec.extra for spec in record.specs), names=names)
+    secrets |= collect_secrets({"notify_url": record.notify_url})
     keys = (storage.key for storage in record.node_storage.values() if storage.key)
     secrets |= {text for key in keys for text in (key.id, key.secret)}
     secrets |= {value for value in collect_secrets(os.environ) if len(value) >= _LONG and value[0] != "/"}

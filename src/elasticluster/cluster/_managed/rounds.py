@@ -73,6 +73,7 @@ class ManagedLoop(Autoscaler):
         except Exception:  # noqa: BLE001 - exiting would leave the workers billed
             self._needs_reload = True
             self._report_error(self._progress.error, Warned(traceback.format_exc()))
+            self._alerts.observe_error(self._handle, self._progress.error or "unexpected error")
             return True
 
     def run_once(self) -> ScalePlan:

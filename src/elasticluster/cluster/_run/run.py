@@ -237,7 +237,10 @@ class Run:
             if state.record.phase == "job" and not self._submitted:
                 with Follower(state.remote, reload=self._reload).keep_scaling():
                     job = state.remote.call(
-                        "submit", watcher_label=ENCODED_COMMAND, scratch=self._list_fragile_mounts()
+                        "submit",
+                        watcher_label=ENCODED_COMMAND,
+                        scratch=self._list_fragile_mounts(),
+                        **self._describe_notification(),
                     )
                 if job["id"]:
                     self._submitted = True
@@ -299,6 +302,11 @@ class Run:
         record = self.cluster.record
         is_ours = record.limits.default_idle and record.timers.coordinator == self._state.remote.master
         return list_scratch_mounts(record) if is_ours and erases_scratch(self.cluster.cloud_provider) else []
+
+    def _describe_notification(self) -> dict[str, dict[str, str]]:
+        """Return the argument of ``submit`` with which the master announces the end of the run."""
+        url, script = self.cluster.record.notify_url, Path(self._state.record.script).name
+        return {"notify": {"url": url, "cluster": self.cluster.name, "script": script}} if url else {}
 
     def _describe_detached_cluster(self) -> None:
         powers_off = self._state.record.owns_cluster and self.cluster.record.limits.pause_when_idle

@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import poll, run
+from elasticluster.playbooks.run.ending import announce_end
 from elasticluster.playbooks.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
 from elasticluster.playbooks.run.progress import Reporter, kill
 from elasticluster.playbooks.run.script import install_script, read_login_environment, read_output, summarize
@@ -86,10 +87,10 @@ class Agent:
             self._save("baseline", self._files.list_fingerprints())
         reply(ignored=ignored)
 
-    def submit(self, watcher_label: str = "", scratch: Sequence[str] = ()) -> None:
+    def submit(self, watcher_label: str = "", scratch: Sequence[str] = (), notify: Any = None) -> None:
         """Submit the job unless that has been done.
 
-        `watcher_label` goes on the watcher's command line, and `scratch` is passed to :meth:`watch`.
+        `watcher_label` goes on the watcher's command line, and the others are passed to :meth:`watch`.
         """
         with self._lock():
             if is_new := not self._load("job"):
@@ -106,18 +107,21 @@ class Agent:
                 self._save("job", job)
                 reporter.must_finish = False
             job_id = self._load("job").get("id")
-        if job_id and self._lists_jobs():
+        if job_id and (self._lists_jobs() or notify):
             with contextlib.suppress(OSError):  # the job may have filled the disk
-                self._start_watcher(watcher_label, scratch)
+                self._start_watcher(watcher_label, scratch, notify)
         reply(id=job_id, is_new=is_new, directory=str(self.work))
 
-    def watch(self, scratch: Sequence[str] = ()) -> None:
+    def watch(self, scratch: Sequence[str] = (), notify: Any = None) -> None:
         """Record the follow-on jobs until they have ended, so that none is missed while no client polls.
 
         If a job has run below a mount point in `scratch`, suspend the idle limit until the next setup.
+        `notify` holds the arguments with which to announce the end, also if a client notices it first.
         """
         answered = time.monotonic()
-        while self._watcher.exists() and time.monotonic() < answered + WATCH_OUTAGE:
+        while self._watcher.exists():
+            if time.monotonic() >= answered + WATCH_OUTAGE:
+                return
             started = time.monotonic()
             with contextlib.suppress(RequestError), self._lock():
                 tree = self._update_tree()
@@ -125,11 +129,15 @@ class Agent:
                     self._track_state()
                 if scratch and self._has_run_in(scratch, tree):
                     run(*STAY_AWAKE, stdin=f"{2**32}\n")  # each time, because adding nodes resets it
-                if not tree.list_unfinished(CERTAIN, NEARBY):
-                    return
+                is_awaited = notify and not self._load("job").get("finished")  # the role may list no jobs
+                if not (tree.list_unfinished(CERTAIN, NEARBY) or is_awaited):
+                    break
                 answered = time.monotonic()
             delay = max(self._interval, min(5 * (time.monotonic() - started), 60))  # spare a busy master
             poll(lambda: not self._watcher.exists(), delay)
+        if notify and ((job := self._load("job")).get("finished") or job.get("error")):
+            failed = JobTree(self.work, job["id"], self._load("jobs")).summarize()["failed"]
+            announce_end(self.root, summarize(self.tasks, job.get("error", "")), len(failed), **notify)
 
     def cancel(self, reason: str, *, follow_on: bool = False) -> None:
         """Cancel the job. With `follow_on`, also cancel the jobs that it has submitted or will submit."""
@@ -236,7 +244,7 @@ class Agent:
         directories += summarize(self.tasks, "")["outside"]
         return any(f"{path}/".startswith(f"{mount}/") for path in directories for mount in mounts)
 
-    def _start_watcher(self, label: str, scratch: Sequence[str]) -> None:
+    def _start_watcher(self, label: str, scratch: Sequence[str], notify: Any) -> None:
         """Serve a `watch` request in the background. Its process inherits the lock on the watcher's file."""
         arguments = Path("/proc/self/cmdline").read_bytes().split(b"\0")[1:-1]
         header = {"name": self.root.name, "scheduler": ["python3", *self._scheduler[2:]]}
@@ -245,7 +253,8 @@ class Agent:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:  # it is running
                 return
-            request.write(json.dumps({**header, "verb": "watch", "args": {"scratch": scratch}}))
+            args = {"scratch": scratch, "notify": notify}
+            request.write(json.dumps({**header, "verb": "watch", "args": args}))
             request.seek(0)
             subprocess.Popen(
                 [sys.executable, *arguments, label],
