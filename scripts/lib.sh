@@ -135,6 +135,7 @@ provide() { # provide NAME: try to install a prerequisite listed in tests/harnes
   zsh | fish | faketime | rsync | npm) install_program "$1" "$1" ;;
   browser) install_program chromedriver chromium chromium-driver ;;
   pebble) install_program pebble pebble && install_program certutil libnss3-tools ;;
+  go) install_program go golang-go ;;
   maven) install_program mvn maven default-jre-headless ;;
   exfat) install_program mkfs.exfat exfatprogs && install_program mount.exfat-fuse exfat-fuse ;;
   iproute) install_program ip iproute2 && install_program nsenter util-linux ;;

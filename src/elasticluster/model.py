@@ -596,6 +596,8 @@ class ClusterRecord(_NodeIndex):
         autoscaler: the managed autoscaler, or None if the user runs `autoscale`.
         stored_on: the node that holds the authoritative record, of which this one is a mirror. Otherwise
             empty, also on that node.
+        notify_url: where notifications are posted; a secret. None if the template has never had one, and
+            empty after its removal, so that the nodes are cleaned up.
     """
 
     uuid: str
@@ -636,6 +638,7 @@ class ClusterRecord(_NodeIndex):
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     autoscaler: ManagedAutoscaler | None = None
     stored_on: str = ""
+    notify_url: str | None = field(default=None, repr=False)
 
     @property
     def paused(self) -> bool:

@@ -41,6 +41,7 @@ PREREQUISITES = {
         _probe_programs("pebble", "pebble-challtestsrv", "certutil"),
         "install Pebble and the NSS tools",
     ),
+    "go": (_probe_programs("go"), "install Go"),
     "maven": (_probe_programs("mvn"), "install Maven"),
     "npm": (_probe_programs("npm", "node"), "install Node.js and npm"),
     "qemu": (

@@ -42,6 +42,7 @@ GROUPS = {
         Entry("list", "list_clusters:ListClusters", "List the stored clusters."),
         Entry("list-nodes", "lists:ListNodes", "List a cluster's nodes and their addresses."),
         Entry("logs", "logs:ShowLogs", "Show what happened to a cluster, also after `stop`."),
+        Entry("notify", "notify:Notify", "Send a test message to a cluster's webhook."),
         Entry("usage", "usage:ShowUsage", "Show node-hours, cost and jobs, also after `stop`."),
     ),
     "change a cluster": (

@@ -17,7 +17,7 @@ from typing import Any, Literal, Self, overload
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
 from elasticluster._settings.masking import drop_secrets
-from elasticluster.cluster import _access, _steps, _with
+from elasticluster.cluster import _access, _notifications, _steps, _with
 from elasticluster.cluster._access import JobResult, StrPath
 from elasticluster.cluster._arguments import (
     DEFAULT_KEY_NAME,
@@ -676,6 +676,16 @@ class Cluster(DictAccessMixin):
             LimitError: the cluster is paused or its coordinator is unreachable; nothing was changed.
         """
         return _steps.extend(self._handle, parse_lifetime(duration))
+
+    def send_test_notification(self) -> str:
+        """Send a test message to the cluster's ``notify_url``, and return the name of the node that sent it.
+
+        Raises:
+            ConfigurationError: the cluster has no ``notify_url``.
+            ReadinessError: the node is paused or unreachable.
+            ClusterError: the receiver is unreachable, or rejected the message.
+        """
+        return _notifications.send_test_message(self._handle)
 
     def stop(self, force: bool = False, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
         """Destroy all instances and shared resources, and delete the cluster's record.

@@ -152,6 +152,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
         limits=template.limits,
         node_storage=merge_node_storage(record, template.node_storage),
         autoscaler=template.merge_autoscaler(record),
+        notify_url=template.notify_url or (None if record.notify_url is None else ""),
         former_users=find_former_users(record, template.setup),
         former_groups=find_former_groups(record, template.setup.args.get("groups", {})),
     )
@@ -226,6 +227,7 @@ def _pair_values(
         if stored.get(name, "") is not None:  # None marks a secret that is not stored
             yield name, stored.get(name), wanted.get(name), Disposition.APPLIED
     yield from _pair_open_ports(record, target)
+    yield "notify_url", record.notify_url, target.notify_url, Disposition.SET_UP
     yield "setup provider", record.setup.type, target.setup.type, Disposition.SET_UP
     stored, wanted = _flatten_setup(record.setup.args), _flatten_setup(target.setup.args)
     for name in _unique_names(stored, wanted):

@@ -30,6 +30,7 @@ from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.expand import Sections
 from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster.config.node_storage import resolve_node_storage
+from elasticluster.config.notify_url import check_notify_url
 from elasticluster.config.open_ports import KindPorts, resolve_open_ports
 from elasticluster.config.problems import Problem, Report, did_you_mean
 from elasticluster.config.providers import is_available, load_cloud_keys, resolve_provider
@@ -153,6 +154,8 @@ class TemplateResolver:
         self._check_timeouts(values)
         self._check_proxy_command(proxy_command)
         self._check_volumes(values)
+        if problem := check_notify_url(values.get("notify_url")):
+            self.report.problems.append(self._cluster.entries["notify_url"].problem(problem))
         cloud_section, login_section, setup_section = map(
             self._resolve_reference, ("cloud", "login", "setup")
         )
@@ -182,6 +185,7 @@ class TemplateResolver:
             ssh_to=self._resolve_ssh_to(counts.kinds),
             start_timeout=values.get("start_timeout", 0),
             start_failure=values.get("start_failure", ""),
+            notify_url=values.get("notify_url"),
             extra={key: values[key] for key in ("thread_pool_max_size", "volumes") if key in values},
         )
         storage = resolve_node_storage(template, self._cluster, self._kind_sections, taken, self.report)

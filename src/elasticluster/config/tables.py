@@ -36,6 +36,8 @@ ANSIBLE_KEYS = (
 )
 """The ``ansible_…`` keys that are validated. All such keys are passed to the provider as strings."""
 
+NOTIFY_URL = Key("notify_url", "str", secret=True, help="webhook for messages about limits, scaling and runs")
+
 CLUSTER_KEYS = (
     Key("cloud", "str", required=True, help="name of a [cloud/…] section"),
     Key("login", "str", required=True, help="name of a [login/…] section"),
@@ -58,6 +60,7 @@ CLUSTER_KEYS = (
         help="what to do with new instances if `start` fails",
     ),
     Key("volumes", "list", help="persistent volumes, as NAME:GB:/MOUNT/POINT"),
+    NOTIFY_URL,
     Key("thread_pool_max_size", "int", help="ignored; accepted for compatibility"),
 )
 
@@ -115,8 +118,8 @@ CLOUD_FEATURES: Mapping[str, str] = {
 """Node keys that only some providers declare, with what the others lack."""
 
 _OPT_IN_NAMES = frozenset(
-    [*CLOUD_FEATURES, *(key.name for key in (*LIMIT_KEYS, *AUTOSCALER_KEYS, *KIND_KEYS, *NODE_STORAGE_KEYS))]
-)
+    key.name for key in (NOTIFY_URL, *LIMIT_KEYS, *AUTOSCALER_KEYS, *KIND_KEYS, *NODE_STORAGE_KEYS)
+).union(CLOUD_FEATURES)
 
 STORAGE_KEYS = (
     Key("storage_path", "folder", default="", help="directory or database URL for cluster state"),

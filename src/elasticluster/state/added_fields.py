@@ -35,7 +35,11 @@ def _list_version_6(cluster: dict[str, Json]) -> _Additions:
             yield uptime, {"assumed": assume(uptime, "seconds"), "settled": 0}
 
 
-ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {6: _list_version_6}
+def _list_version_7(cluster: dict[str, Json]) -> _Additions:
+    yield cluster, {"notify_url": None}
+
+
+ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {6: _list_version_6, 7: _list_version_7}
 
 
 def add_fields(version: int, cluster: dict[str, Json]) -> dict[str, Json]:

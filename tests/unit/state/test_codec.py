@@ -163,8 +163,8 @@ def test_document_without_a_cluster_is_rejected(snapshot: Snapshot) -> None:
 
 def test_newer_format_version_is_rejected(snapshot: Snapshot) -> None:
     with pytest.raises(StateError) as caught:
-        decode(document() | {"version": 7}, "/s/slurm.json")
-    assert str(caught.value) == snapshot("/s/slurm.json", "7", str(CURRENT_VERSION))
+        decode(document() | {"version": 99}, "/s/slurm.json")
+    assert str(caught.value) == snapshot("/s/slurm.json", "99", str(CURRENT_VERSION))
 
 
 @pytest.mark.parametrize(
