@@ -7,14 +7,15 @@ import unicodedata
 from collections.abc import Sequence
 
 EMAIL_RE = re.compile(r"[^\s@<>(),;:\"]+@[\w-]+(?:\.[\w-]+)+")
-ID_RE = re.compile(r"[A-Za-z]{0,3}\d[\d-]{3,}\d[A-Za-z]?")
-"""A student number. Shorter numbers may be row numbers, which change when the roster is sorted."""
+ID_RE = re.compile(r"(?!\d{1,4}-\d\d?-\d{1,4}$)[A-Za-z]{0,3}\d[\d-]{3,}\d[A-Za-z]?")
+"""A student number. This excludes dates, and row numbers, which change when the roster is sorted."""
 
 _LETTERS = str.maketrans(
     {"ß": "ss", "æ": "ae", "œ": "oe", "ø": "o", "đ": "d", "ð": "d", "þ": "th", "ł": "l", "ħ": "h"}
     | {"\N{LATIN SMALL LETTER DOTLESS I}": "i"}
 )
 _OWNER = "(student|participant|user|your|whatisyour)?s?"
+_ROLE_RE = re.compile("student|participant|attendee|member|learner|teilnehmer(in)?|user|usuario")
 _HEADINGS = {  # without accents, spaces and punctuation; Moodle's translations are among them
     "given": (
         rf"{_OWNER}((first|given|fore)names?|first)|vornamen?|prenoms?|nombres?|nome|voornaam|fornamn|imie"
@@ -60,4 +61,8 @@ def read_header(cells: Sequence[str]) -> dict[int, str]:
         for role, pattern in _HEADINGS.items()
         if re.fullmatch(pattern, word)
     }
-    return roles if {*roles.values()} - {"id"} else {}
+    # On its own, "Student" in a later column is more likely the role of the person in that row.
+    evident = (
+        at for at, role in roles.items() if role != "id" and not (at and _ROLE_RE.fullmatch(words[at]))
+    )
+    return roles if len(roles) > 1 or [*evident] else {}

@@ -12,6 +12,7 @@ from elasticluster.setup.roster.columns import EMAIL_RE, ID_RE, fold, read_heade
 from elasticluster.setup.roster.table import RosterError, Row, split_rows
 
 _MAX_TITLE_ROWS = 15
+_FEW_ROWS = 3  # a title, a person and a footer
 _MAX_NAME, _MAX_USER = 200, 27  # the latter leaves room for a number that tells namesakes apart
 _IDENTIFIERS = {"email": "e-mail address", "login": "user name", "id": "ID"}
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
@@ -55,7 +56,7 @@ def parse_roster(text: str) -> Roster:
     rows, roster = split_rows(text), Roster([], [])
     header = max(rows[:_MAX_TITLE_ROWS], key=lambda row: len(read_header(row.cells)), default=Row(0, ()))
     if roles := read_header(header.cells):
-        _check_preamble(rows[: rows.index(header)], roles)
+        roster.warnings.extend(_check_preamble(rows[: rows.index(header)], header, roles))
         rows = [row for row in rows if row.line > header.line and row.cells != header.cells]
     if roles and len(header.filled) > 1:
         people = [_read_columns(row, roles, len(header.cells)) for row in rows]
@@ -64,7 +65,10 @@ def parse_roster(text: str) -> Roster:
     pairs = [(row, person) for row, person in zip(rows, people, strict=True) if person]
     titles = {*_find_titles(pairs, has_header=bool(roles))}
     roster.warnings.extend(
-        (row.line, f"skipped {quote(' '.join(row.filled))}, which does not look like a person")
+        (
+            row.line,
+            f"skipped {quote(' '.join(row.filled))} as a title; if it is a person, add an e-mail address",
+        )
         for row, _ in pairs
         if row.line in titles
     )
@@ -77,7 +81,8 @@ def parse_roster(text: str) -> Roster:
     return Roster(sorted(roster.people), roster.warnings)
 
 
-def _check_preamble(rows: Sequence[Row], roles: Mapping[int, str]) -> None:
+def _check_preamble(rows: Sequence[Row], header: Row, roles: Mapping[int, str]) -> Iterator[tuple[int, str]]:
+    """Reject a person above the header, and yield a warning for each row that may be one."""
     for row in rows:
         has_address = any(
             roles.get(position) == "email" and EMAIL_RE.fullmatch(cell)
@@ -85,6 +90,11 @@ def _check_preamble(rows: Sequence[Row], roles: Mapping[int, str]) -> None:
         )
         if has_address and not re.search("(?i):|instructor|teacher|contact", row.cells[0]):
             raise RosterError(row.line, "this person is above the header: move the row down, or delete it")
+        if len(row.filled) == len(header.filled) and not _TITLE_RE.search(" ".join(row.filled)):
+            yield (
+                row.line,
+                f"skipped {quote(' '.join(row.filled))}, which is above the header on line {header.line}",
+            )
 
 
 def _read_columns(row: Row, roles: Mapping[int, str], width: int) -> Person | None:
@@ -165,7 +175,7 @@ def _find_titles(pairs: Sequence[tuple[Row, Person]], *, has_header: bool) -> It
         if (" " in person.name and _TITLE_RE.search(person.name))
         or (index == 0 and not has_header and _is_first_row_a_title(person.name, names))
     ]
-    if 2 * len(marked) <= len(pairs):
+    if 2 * len(marked) <= len(pairs) or len(marked) < len(pairs) <= _FEW_ROWS:
         yield from (person.line for person in marked if not _is_identified(person) or ":" in person.name)
     if has_header or len(pairs) < 2:  # noqa: PLR2004 - a title and a person
         return
@@ -176,7 +186,8 @@ def _find_titles(pairs: Sequence[tuple[Row, Person]], *, has_header: bool) -> It
         if all(other.email for _, other in rest) and len(row.filled) >= len(rest[0][0].filled):
             yield row.line  # a header in an unknown language
     elif all(len(other.filled) > 1 for other, _ in rest):
-        if len(row.cells) > 1 and rest[0][0].line == row.line + 1:
+        has_split_names = all(_list_texts(other)[1:] for other, _ in rest)
+        if len(row.cells) > 1 and rest[0][0].line == row.line + 1 and not has_split_names:
             problem = f"cannot tell whether {quote(person.name)} is a title or a person: {_ADD_HEADER}"
             raise RosterError(row.line, problem)
         yield row.line
@@ -237,5 +248,5 @@ def _check_same(person: Person, other: Person, shared: str) -> None:
 
     pairs = [(getattr(person, kind), getattr(other, kind)) for kind in ("name", *_IDENTIFIERS)]
     if any(ours and theirs and list_words(ours) != list_words(theirs) for ours, theirs in pairs):
-        problem = f"line {other.line} has the same {shared}, but differs otherwise: correct or delete one row"
-        raise RosterError(person.line, problem)
+        problem = f"line {other.line} has the same {shared}, but differs otherwise"
+        raise RosterError(person.line, f"{problem}: correct one row, or the column's heading")
