@@ -37,7 +37,7 @@ class _HandoutCommand(Command):
 class PrintHandout(_HandoutCommand):
     name = "handout"
     description = "Print each JupyterHub user's name, password and URL, as slips to cut apart or as CSV."
-    example = "elasticluster handout physics --csv >logins.csv"
+    example = "elasticluster handout physics --csv > logins.csv"
 
     def add_arguments(self, parser: Any) -> None:
         super().add_arguments(parser)
