@@ -329,6 +329,25 @@ def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     return _changing(cloud, call, done, (PENDING, RUNNING), cloud.settings.boot_seconds)
 
 
+def modify_instance(cloud: Cloud, call: Call, done: Done) -> Answer:
+    """ModifyInstanceAttribute: only a stopped instance can change its type (API Reference)."""
+    flavor, wanted = call.parameters.get("InstanceType.Value"), call.parameters["InstanceId"]
+    instance = next((item for item in cloud.instances(call.region) if item.id == wanted), None)
+    if flavor and instance:
+        if instance.state_code != STOPPED:
+            raise Refusal("IncorrectInstanceState", f"The instance '{wanted}' is not in the 'stopped' state.")
+        instance.cpu_options = quotas.build_cpu_options(flavor)
+    return done(call)
+
+
+def associate_address(cloud: Cloud, call: Call, done: Done) -> Answer:
+    """AssociateAddress: a terminated instance no longer has its address (User Guide, "Termination")."""
+    for address in cloud.backend(call.region).addresses:
+        if address.instance and address.instance.state_code == TERMINATED:
+            address.instance = address.eni = address.association_id = None
+    return done(call)
+
+
 def _changing(cloud: Cloud, call: Call, done: Done, states: tuple[int, int], seconds: float) -> Answer:
     _check_ids(call)
     wanted = [
@@ -339,6 +358,9 @@ def _changing(cloud: Cloud, call: Call, done: Done, states: tuple[int, int], sec
     if answer.good:
         for instance in on_the_way:
             cloud.change(instance, *states, seconds)
+    for address in cloud.backend(call.region).addresses if states[1] != TERMINATED else ():
+        if address.instance in wanted:  # an Elastic IP address stays associated while its instance is stopped
+            address.instance.nics[0].public_ip = address.public_ip
     return answer
 
 
@@ -516,6 +538,8 @@ RULES: Mapping[str, Rule] = {
     "TerminateInstances": terminate_instances,
     "StopInstances": stop_instances,
     "StartInstances": start_instances,
+    "ModifyInstanceAttribute": modify_instance,
+    "AssociateAddress": associate_address,
     "DeleteSecurityGroup": delete_security_group,
     "DescribeTags": describe_tags,
     "CreateVolume": create_volume,

@@ -37,6 +37,7 @@ FLAVORS = {
     "e2-small": (2, 2048),
     "e2-medium": (2, 4096),
     "n2-standard-2": (2, 8192),
+    "n2-standard-4": (4, 16384),
     "n4-standard-2": (2, 8192),
     "t2a-standard-2": (2, 8192),
     "c3-standard-4": (4, 16384),
@@ -82,6 +83,7 @@ class GoogleServer:
         local_instance: the instance whose metadata is served to clients on loopback.
         slow_launches: whether instances appear only when a client waits for their operation.
         instances: instance resources by name.
+        reserved: the region of each static external address.
         console: console output of instances that have no entry in `consoles`.
     """
 
@@ -110,6 +112,7 @@ class GoogleServer:
         self._launches: dict[str, list[Callable[[], None]]] = {}
         self.slow_launches = False
         self.instances: dict[str, Any] = {}
+        self.reserved: dict[str, str] = {}
         self._since: dict[str, float] = {}
         self.console = ""
         self.consoles: dict[str, str] = {}
@@ -190,6 +193,11 @@ class GoogleServer:
         """Add an image to the project as the newest in its family."""
         link = self._link(f"global/images/{name}")
         self.images[name] = {"name": name, "family": family, "status": "READY", "selfLink": link}
+
+    def reserve_address(self, region: str = "us-central1") -> str:
+        address = self._free(1, self._list_public_addresses())
+        self.reserved[address] = region
+        return address
 
     def add_reservation(self, name: str, flavor: str, count: int, zone: str = ZONES[0], **more: Any) -> None:
         """Add a reservation that instances must name."""
@@ -648,6 +656,8 @@ class GoogleServer:
         self.asked.append(body)
         names, common = [*body["perInstanceProperties"]], body["instanceProperties"]
         assert int(body["count"]) == len(names)
+        if _list_addresses(common):
+            raise RefusalError(400, "invalid", "The bulk API does not support static external IP addresses.")
         assert "/" not in common["machineType"], "Google answers with an internal error"
         taken = next((name for name in names if name in self.instances), None)
         if taken:
@@ -705,6 +715,38 @@ class GoogleServer:
             **more,
         )
 
+    def _on_instances_insert(self, given: Mapping[str, str], body: Any) -> Any:
+        """Create one instance. Unlike a bulk request, this takes paths and can assign a static address."""
+        name, zone = body["name"], given["zone"]
+        if name in self.instances:
+            raise RefusalError(409, "alreadyExists", f"The resource 'instances/{name}' already exists")
+        flavor = _take_name(body["machineType"], f"zones/{zone}/machineTypes/")
+        for disk in (disk["initializeParams"] for disk in body["disks"]):
+            if "diskType" in disk:
+                disk["diskType"] = _take_name(disk["diskType"], f"zones/{zone}/diskTypes/")
+        for address in _list_addresses(body):
+            if self.reserved.get(address) != zone[:-2] or self._list_users(address):
+                raise RefusalError(400, "invalid", f"External IP address '{address}' is unknown or in use.")
+        _check_flavor(common := {**body, "machineType": flavor}, zone)
+        self._check_network_and_placement(common)
+        self._make(zone, name, common, {key: body[key] for key in ("hostname",) if key in body})
+        return self._operation(given, "insert", f"zones/{zone}/instances/{name}")
+
+    def _on_addresses_list(self, given: Mapping[str, str], _body: Any) -> Any:
+        region = {"region": self._link(f"regions/{given['region']}"), "networkTier": "PREMIUM"}
+        found = [
+            {"address": address, "addressType": "EXTERNAL", "users": self._list_users(address), **region}
+            for address, place in self.reserved.items()
+            if place == given["region"]
+        ]
+        return self._page(given, found)
+
+    def _list_users(self, address: str) -> list[str]:
+        return [item["selfLink"] for item in self.instances.values() if address in _list_addresses(item)]
+
+    def _list_public_addresses(self) -> set[str]:
+        return {*self.reserved, *(ip for item in self.instances.values() for ip in _list_addresses(item))}
+
     def _check_network_and_placement(self, properties: Any) -> None:
         _, project, *_, image = properties["disks"][0]["initializeParams"]["sourceImage"].split("/")
         features = self._list_images(project).get(image, {}).get("guestOsFeatures", ())
@@ -724,9 +766,8 @@ class GoogleServer:
         return int(reserved["count"]) - int(reserved["inUseCount"])
 
     def _cpus(self) -> int:
-        return sum(
-            FLAVORS[instance["machineType"].rpartition("/")[2]][0] for instance in self.instances.values()
-        )
+        running = (item for item in self.instances.values() if item["status"] != "TERMINATED")
+        return sum(FLAVORS[instance["machineType"].rpartition("/")[2]][0] for instance in running)
 
     def _make(self, zone: str, name: str, common: Any, own: Any) -> None:
         link = self._link(f"zones/{zone}/disks/{name}")
@@ -738,6 +779,7 @@ class GoogleServer:
             "users": [self._link(f"zones/{zone}/instances/{name}")],
             "labels": asked["labels"],
             "description": asked["description"],
+            "type": self._link(f"zones/{zone}/diskTypes/{asked.get('diskType', 'pd-standard')}"),
             "sizeGb": asked.get("diskSizeGb", "10"),
             "sourceImage": self.url + asked.get("sourceImage", ""),
         }
@@ -745,11 +787,8 @@ class GoogleServer:
         private, public = self._free(0, used), None
         interface = common["networkInterfaces"][0]
         if interface.get("accessConfigs"):
-            known = [
-                instance["networkInterfaces"][0].get("accessConfigs") for instance in self.instances.values()
-            ]
-            public = self._free(1, {access[0]["natIP"] for access in known if access})
-        access = [{**config, "natIP": public} for config in interface.get("accessConfigs", ())]
+            public = self._free(1, self._list_public_addresses())
+        access = [{"natIP": public, **config} for config in interface.get("accessConfigs", ())]
         self.instances[name] = {
             "id": str(next(self._numbers)),
             "name": name,
@@ -791,6 +830,19 @@ class GoogleServer:
     def _on_instances_start(self, given: Mapping[str, str], _body: Any) -> Any:
         self._instance(given)["status"] = "RUNNING"
         return self._operation(given, "start")
+
+    def _on_instances_reset(self, given: Mapping[str, str], _body: Any) -> Any:
+        if self._instance(given)["status"] != "RUNNING":
+            raise RefusalError(400, "resourceNotReady", f"The resource '{given['instance']}' is not ready")
+        return self._operation(given, "reset")
+
+    def _on_instances_set_machine_type(self, given: Mapping[str, str], body: Any) -> Any:
+        instance, prefix = self._instance(given), f"zones/{given['zone']}/machineTypes/"
+        if instance["status"] != "TERMINATED":
+            raise RefusalError(400, "resourceNotReady", f"The resource '{given['instance']}' is not ready")
+        _check_flavor({**instance, "machineType": _take_name(body["machineType"], prefix)}, given["zone"])
+        instance["machineType"] = self._link(body["machineType"])
+        return self._operation(given, "setMachineType")
 
     def _on_instances_set_service_account(self, given: Mapping[str, str], body: Any) -> Any:
         if self._instance(given)["status"] != "TERMINATED":
@@ -835,6 +887,17 @@ def _generate_key() -> str:
 
 def _is_offered(flavor: str, zone: str) -> bool:
     return flavor in FLAVORS and _ONLY_ZONE.get(flavor, zone) == zone
+
+
+def _take_name(path: str, prefix: str) -> str:
+    if not path.startswith(prefix):
+        raise RefusalError(400, "invalid", f"Invalid value '{path}'. The URL is malformed.")
+    return path.removeprefix(prefix)
+
+
+def _list_addresses(instance: Any) -> list[str]:
+    configs = instance["networkInterfaces"][0].get("accessConfigs", ())
+    return [config["natIP"] for config in configs if "natIP" in config]
 
 
 def _is_spot(properties: Any) -> bool:

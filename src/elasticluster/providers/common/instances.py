@@ -29,6 +29,7 @@ class Machine(Instance):
 
     Attributes:
         address_from: network to allocate a floating IP from; empty if none is needed.
+        fixed_ip: the user's address that it is to have, if that cannot be assigned at launch.
         pausable: whether it can be stopped and restarted.
         image: value of its image tag.
     """
@@ -36,6 +37,7 @@ class Machine(Instance):
     zone: str = ""
     flavor: str = ""
     address_from: str = ""
+    fixed_ip: str = ""
     pausable: bool = True
     image: str = ""
 

@@ -13,7 +13,13 @@ from typing import Any, TypeVar
 
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import Created
-from elasticluster.exceptions import CloudProviderError, FlavorError, ImageError, InstanceNotFoundError
+from elasticluster.exceptions import (
+    CloudProviderError,
+    FlavorError,
+    ImageError,
+    InstanceNotFoundError,
+    UnsupportedError,
+)
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,
@@ -41,6 +47,7 @@ from elasticluster.providers.common.batch import Batch
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.errors import Failures, attempt_all, run_each
 from elasticluster.providers.common.firewall import SSH_PORT
+from elasticluster.providers.common.flavors import FlavorChanges, Restart
 from elasticluster.providers.common.instances import InstanceTracker, Machine, record_instances
 from elasticluster.providers.common.keys import drop_empty, merge_settings, parse_string_list
 from elasticluster.providers.common.public_keys import parse_console_host_keys
@@ -91,6 +98,7 @@ class CommonCloudProvider(AbstractCloudProvider):
     _shared: SharedResources | None = None
     _addresses: Addresses | None = None
     _volumes: Volumes | None = None
+    _flavor_changes: FlavorChanges | None = None
 
     def __init__(self, cloud: CloudClient[Any], **config: Any) -> None:
         super().__init__(**config)
@@ -206,6 +214,47 @@ class CommonCloudProvider(AbstractCloudProvider):
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
         return failures | (self._switch(owned, on=True) if owned else {})
+
+    def can_change_flavors(self) -> bool:
+        return self._flavor_changes is not None
+
+    def read_flavor(self, instance: Instance, expected: str) -> str:
+        changes, names = self._get_flavor_changes(), parse_string_list(expected)
+        actual = changes.read(instance) if isinstance(instance, Machine) else ""
+        matches = actual and (actual in names or any(changes.is_alias(name, actual) for name in names))
+        return expected if matches else actual
+
+    def check_flavors(self, specs: Mapping[str, NodeSpec]) -> None:
+        self._require_flavors(specs.values())
+        restarts = []
+        for instance_id, spec in specs.items():
+            machine = self._machines.known[instance_id]
+            changes = self.read_flavor(machine, spec.flavor) != spec.flavor
+            flavor = parse_string_list(spec.flavor)[0] if changes else machine.flavor
+            restarts.append(Restart(machine, spec, flavor, changes))
+        self._get_flavor_changes().check(restarts)
+
+    def change_flavor(self, instance_id: str, flavor: str) -> None:
+        """Give an instance the first of a list of flavors, unless it has one of them."""
+
+        def has_flavor() -> bool:
+            return any(self.read_flavor(m, flavor) == flavor for m in self._machines.look_up([instance_id]))
+
+        changes = self._get_flavor_changes()
+        for error in self._machines.select_owned([instance_id], self.show_command, must_exist=True)[
+            1
+        ].values():
+            raise error
+        changes.finish(instance_id)
+        if has_flavor():
+            return
+        machine = self._machines.known[instance_id]
+        if changes.needs_stop and machine.state is not InstanceState.STOPPED:
+            for error in self._switch([instance_id], on=False).values():
+                raise error
+        changes.change(machine, parse_string_list(flavor)[0])
+        if self.listing_lag:  # otherwise, the old flavor could be read back
+            self._cloud.wait_until(has_flavor, self.listing_lag)
 
     def list_resources(self, cluster: str | None = None) -> list[Resource]:
         return self._shared.resources(cluster) if self._shared else []
@@ -379,6 +428,11 @@ class CommonCloudProvider(AbstractCloudProvider):
             self.release(cluster)
 
     # Helpers
+
+    def _get_flavor_changes(self) -> FlavorChanges:
+        if not self._flavor_changes:
+            raise UnsupportedError("This cloud provider cannot change the flavor of an instance.")
+        return self._flavor_changes
 
     def _build_launch_only_ref(
         self, cluster: ClusterRecord, keep: Collection[str], **args: Json

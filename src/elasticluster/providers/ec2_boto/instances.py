@@ -18,6 +18,7 @@ from elasticluster.model import InstanceRequest, InstanceState, Json, NodeSpec
 from elasticluster.providers.common.batch import Choice
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import suppress_if
+from elasticluster.providers.common.fixed_ips import get_fixed_ip
 from elasticluster.providers.common.instances import Machine
 from elasticluster.providers.common.keys import drop_empty, parse_custom_tags
 from elasticluster.providers.common.markets import ON_DEMAND, RESERVED, SPOT, select_markets
@@ -42,6 +43,9 @@ MAX_FILTER_VALUES = 200
 
 FIRST_INDEX_TAG = f"{PREFIX}first"
 """Tag that holds the offset of a launch call's first instance in ``request.names``."""
+
+FIXED_IP_TAG = f"{PREFIX}address"
+"""Tag that holds an instance's ``floating_ip``, which only a running instance accepts."""
 
 _TAGGED_TYPES = ("instance", "volume", "network-interface")
 _HOP_LIMIT = 2  # containers need an extra hop to reach the metadata service
@@ -234,7 +238,9 @@ class Launch:
             "Name": f"{tags.name}-{tags.kind or 'node'}",
             FIRST_INDEX_TAG: str(first),
         }
-        if self.keys.get("request_floating_ip") and not self.assigns_addresses:
+        if address := get_fixed_ip(self.request.spec):
+            ec2_tags[FIXED_IP_TAG] = address
+        elif self.keys.get("request_floating_ip") and not self.assigns_addresses:
             ec2_tags[PUBLIC_IP_TAG] = "yes"
         ec2_tags[IMAGE] = image_tag(self.base, self.request.spec.image_id)
         kinds = (*_TAGGED_TYPES, "spot-instances-request") if market == SPOT else _TAGGED_TYPES
@@ -327,6 +333,7 @@ def to_machine(instance: Mapping[str, Any]) -> Machine:
         zone=instance.get("Placement", {}).get("AvailabilityZone", ""),
         flavor=instance.get("InstanceType", ""),
         address_from="vpc" if PUBLIC_IP_TAG in tags else "",
+        fixed_ip=tags.get(FIXED_IP_TAG, ""),
         pausable=instance.get("InstanceLifecycle") != "spot",
         image=tags.get(IMAGE, ""),
         started_at=instance["LaunchTime"].timestamp() if "LaunchTime" in instance else 0,

@@ -18,6 +18,7 @@ from elasticluster.exceptions import (
     SubnetError,
 )
 from elasticluster.model import ClusterRecord, InstanceRequest, Json, NodeSpec
+from elasticluster.providers.common.fixed_ips import get_fixed_ip
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import (
     check_boot_disk,
@@ -136,7 +137,9 @@ class Preflight:
 
     def _warn_about_addresses(self, cluster: ClusterRecord, kinds: Sequence[Kind]) -> None:
         public = [kind.spec for kind in kinds if not kind.subnets or any(net.public for net in kind.subnets)]
-        offline = sorted({spec.kind for spec in public if declines_public_ip(spec)})
+        offline = sorted(
+            {spec.kind for spec in public if declines_public_ip(spec) and not get_fixed_ip(spec)}
+        )
         if offline and self.cloud.is_aws:
             self.tell(
                 Warned(
@@ -145,7 +148,9 @@ class Preflight:
                 )
             )
         private = all(map(declines_public_ip, public))
-        wants_public_ip = any(kind.keys.get("request_floating_ip") for kind in kinds)
+        wants_public_ip = any(
+            kind.keys.get("request_floating_ip") or get_fixed_ip(kind.spec) for kind in kinds
+        )
         has_gateway = cluster.login.proxy_command or any(node.public_ip for node in cluster.nodes)
         requested = {kind.spec.kind for kind in kinds}
         is_partial = any(not node.instance_id and node.spec.kind not in requested for node in cluster.nodes)

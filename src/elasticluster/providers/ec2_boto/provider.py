@@ -41,6 +41,7 @@ from elasticluster.providers.capabilities import SSH_FROM_HINT, Capabilities
 from elasticluster.providers.common.batch import Batch, Choice
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import Failures, NoAnswerError, suppress_if
+from elasticluster.providers.common.fixed_ips import list_fixed_ips
 from elasticluster.providers.common.instances import Machine, call_in_bulk, chunks
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import check_boot_disk
@@ -51,6 +52,8 @@ from elasticluster.providers.ec2_boto import baked_images, efa, instances, price
 from elasticluster.providers.ec2_boto.catalog import Catalog, Image, can_boot
 from elasticluster.providers.ec2_boto.client import CONSISTENCY_SECONDS, LISTING_LAG_SECONDS, Cloud
 from elasticluster.providers.ec2_boto.errors import ID_RE, extract_instance_ids
+from elasticluster.providers.ec2_boto.fixed_ips import FixedIps
+from elasticluster.providers.ec2_boto.flavors import InstanceTypes
 from elasticluster.providers.ec2_boto.identity import Identities
 from elasticluster.providers.ec2_boto.placement import Placement
 from elasticluster.providers.ec2_boto.preflight import Preflight
@@ -146,6 +149,8 @@ class BotoCloudProvider(BatchCloudProvider):
         self._catalog = Catalog(cloud, config.get("pinned_images"))
         self._addresses: ElasticIps = ElasticIps(cloud)
         self._shared: Ec2Shared = Ec2Shared(cloud, self._catalog, self._addresses, self._machines)
+        self._fixed_ips = FixedIps(cloud, self._machines)
+        self._flavor_changes = InstanceTypes(cloud, self._catalog, self.config)
         self._images = baked_images.Ec2Images(cloud)
         self._volumes = Ec2Volumes(cloud, self._machines, LISTING_LAG_SECONDS)
         self._account: str | None = None
@@ -192,6 +197,17 @@ class BotoCloudProvider(BatchCloudProvider):
             pinned = self._resolve_requests(requests, self._catalog.image)
             resolved = [replace(request, spec=self._placement.apply(request.spec)) for request in pinned]
             Preflight(self._cloud, self._catalog, self._shared, self.config, tell).check(cluster, resolved)
+            for address in list_fixed_ips(cluster, requests):
+                self._fixed_ips.find(address)
+
+    def reboot_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
+        """Reboot instances. EC2 resets those that have not shut down after a few minutes."""
+
+        def reboot(chunk: list[str]) -> None:
+            self._change_state("reboot", chunk, lambda ec2: ec2.reboot_instances(InstanceIds=chunk))
+
+        owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
+        return failures | call_in_bulk(reboot, owned, instances.PAGE_SIZE, extract_instance_ids)
 
     def measure_quotas(self, specs: Sequence[NodeSpec]) -> list[dict[Quota, int]]:
         self._require_flavors(specs)
@@ -403,6 +419,10 @@ class BotoCloudProvider(BatchCloudProvider):
         parts = chunks([id_ for id_ in ids if ID_RE.fullmatch(id_)], instances.MAX_FILTER_VALUES)
         found = (instances.describe_instances(self._cloud, {"instance-id": chunk}) for chunk in parts)
         return [machine for chunk in found for machine in instances.to_machines(chunk)]
+
+    def _add_floating_ips(self, machines: list[Machine]) -> list[Machine]:
+        starting = () if self._launch_only else self._prepared
+        return self._fixed_ips.complete(super()._add_floating_ips(machines), starting)
 
     def _destroy(self, ids: Sequence[str]) -> Failures:
         def terminate(chunk: list[str]) -> None:

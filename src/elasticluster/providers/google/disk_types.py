@@ -42,17 +42,19 @@ def choose_volume_type(flavor: str) -> str:
     return "pd-balanced" if series in _BALANCED_SERIES else "hyperdisk-balanced"
 
 
-def check_compatible(name: str, disk_type: str, flavor: str) -> None:
-    """Raise UnsupportedError if a volume's disk type is known to be incompatible with a flavor.
-
-    All other combinations are left for Compute Engine to validate.
-    """
+def is_compatible(disk_type: str, flavor: str) -> bool:
+    """Return False for the combinations that are known to fail. Compute Engine validates the others."""
     series = flavor.partition("-")[0]
-    if (
+    return not (
         (series in _HYPERDISK_SERIES and disk_type.startswith("pd-"))
         or (series in _BALANCED_SERIES and disk_type == "pd-standard")
         or (series in _NO_HYPERDISK_SERIES and disk_type.startswith("hyperdisk-"))
-    ):
+    )
+
+
+def check_compatible(name: str, disk_type: str, flavor: str) -> None:
+    """Raise UnsupportedError if a volume's disk type is known to be incompatible with a flavor."""
+    if not is_compatible(disk_type, flavor):
         raise UnsupportedError(
             f"Volume '{name}' of type {disk_type} cannot be attached to flavor {flavor}.",
             hint=f"Choose another flavor for the node that serves /home, "

@@ -24,6 +24,7 @@ from elasticluster.providers.common.ownership import is_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.tags import IMAGE, image_tag, shared_name, to_strings, to_tags
 from elasticluster.providers.google.capacity import Capacity, list_markets
+from elasticluster.providers.google.catalog import get_region
 from elasticluster.providers.google.client import CLOUD_SCOPE, ApiResource, Cloud, get_resource_path
 from elasticluster.providers.google.disk_types import choose_boot_type
 
@@ -66,12 +67,14 @@ class LaunchOptions:
         images: the image that ``image_id`` resolves to, and the boot image, which may be a baked one.
         prefix: the start of the instances' names.
         patience: seconds to wait for capacity.
+        address: the reserved address of a single instance.
     """
 
     zones: Sequence[str]
     images: tuple[ApiResource, ApiResource]
     prefix: str = ""
     patience: float = 0
+    address: ApiResource | None = None
 
 
 class InstanceBatch(Batch):
@@ -92,7 +95,7 @@ class InstanceBatch(Batch):
             markets=list_markets(self._keys),
             patience=options.patience,
         )
-        self._capacity = capacity
+        self._capacity, self._address = capacity, options.address
         self._no_migration = {flavor for flavor in flavors if _NO_MIGRATION_RE.match(flavor)}
         base, self._image = map(get_resource_path, options.images)
         self._tag = image_tag(base, request.spec.image_id)
@@ -129,16 +132,19 @@ class InstanceBatch(Batch):
         names = [self.request.names[index] for index in indexes]
         kind = self.request.tags.kind or "node"
         action = Action("make machines", f"create {len(names)} '{kind}' instance{'s' if names[1:] else ''}")
-        body = self._build_body(indexes, choice)
+        # A bulk request cannot assign a reserved address.
+        body = (
+            self._build_instance(indexes[0], choice) if self._address else self._build_body(indexes, choice)
+        )
         # A repeated request ID returns the earlier outcome, so each retry for capacity needs its own.
         call = [self.request.token, next(self._calls), choice, body]
         digest = uuid5(NAMESPACE_URL, json.dumps(call, sort_keys=True))
         request_id = self.request.token[:_TOKEN_PREFIX] + str(digest)[_TOKEN_PREFIX:]
         try:
-            path = f"zones/{choice.zone}/instances/bulkInsert"
+            path = f"zones/{choice.zone}/instances{'' if self._address else '/bulkInsert'}"
             operation = self._cloud.change(action, "POST", path, body, InstanceError, requestId=request_id)
             result = self._cloud.finish(action, operation, InstanceError)
-            if _count_created(result) == len(names):
+            if (1 if self._address else _count_created(result)) == len(names):
                 return [self._build_machine(index, choice) for index in indexes]
         except ExistsError:  # an interrupted command already created some
             self._find_created()
@@ -166,9 +172,34 @@ class InstanceBatch(Batch):
             "instanceProperties": self._build_properties(choice),
         }
 
+    def _build_instance(self, index: int, choice: Choice) -> ApiResource:
+        """Return the request for one instance, which needs paths where a bulk request has names."""
+        zone, body = f"zones/{choice.zone}", self._build_properties(choice)
+
+        def locate(item: ApiResource, key: str) -> ApiResource:
+            return {**item, key: f"{zone}/{key}s/{item[key]}"} if key in item else item
+
+        lists = {
+            "disks": [
+                {**disk, "initializeParams": locate(disk["initializeParams"], "diskType")}
+                for disk in body["disks"]
+            ],
+            "guestAccelerators": [
+                locate(item, "acceleratorType") for item in body.get("guestAccelerators", ())
+            ],
+            "resourcePolicies": [
+                f"regions/{get_region(choice.zone)}/resourcePolicies/{name}"
+                for name in body.get("resourcePolicies", ())
+            ],
+        }
+        names = {"name": self._ids[index], **_build_hostname_property(self.request.names[index])}
+        return locate(body, "machineType") | drop_empty(lists) | names
+
     def _build_properties(self, choice: Choice) -> ApiResource:
         """Return the ``instanceProperties`` shared by all instances in the batch."""
-        access = [{"type": "ONE_TO_ONE_NAT", "name": "External NAT"}] if is_public(self._keys) else []
+        reserved = self._address or {}
+        nat = drop_empty({"natIP": reserved.get("address"), "networkTier": reserved.get("networkTier")})
+        access = [{"type": "ONE_TO_ONE_NAT", "name": "External NAT", **nat}] if is_public(self._keys) else []
         subnet = self._catalog.subnet(self.request.spec, choice.zone)
         interface = {"subnetwork": subnet} if subnet else {"network": self._cloud.network}
         if self._keys.get("fast_network"):
@@ -334,7 +365,7 @@ def _count_created(operation: ApiResource) -> int:
 
 def is_public(keys: Mapping[str, Json]) -> bool:
     """Return whether instances get a public IP address, which is the default."""
-    return bool(keys.get("request_floating_ip", True))
+    return bool(keys.get("request_floating_ip", True) or keys.get("floating_ip"))
 
 
 def instance_name(request: InstanceRequest, node: str, prefix: str = "") -> str:

@@ -16,6 +16,7 @@ from elasticluster.providers.common.markets import warn_about_spot_frontend
 from elasticluster.providers.google.capacity import Capacity, list_markets
 from elasticluster.providers.google.catalog import Catalog, can_boot
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
+from elasticluster.providers.google.fixed_ips import check_addresses
 from elasticluster.providers.google.instances import USER_DATA_BYTES
 from elasticluster.providers.google.quotas import measure_nodes
 
@@ -49,6 +50,7 @@ class Preflight:
                 _check_gvnic(spec, image, flavors)
             Capacity(self.cloud, self.catalog, spec, keys).check(count)
             warn_about_spot_frontend(request, list_markets(keys), self.tell)
+        check_addresses(self.cloud, cluster, requests)
         demands = measure_nodes(self.catalog, region, self.config, [request.spec for request in requests])
         check_quotas(sum_demand(demands, (len(request.names) for request in requests)))
 

@@ -13,7 +13,7 @@ from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.engine.storage.ports import IdentityKey, LocalDisks
-from elasticluster.exceptions import InstanceError
+from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import (
     ClusterRecord,
     Identity,
@@ -38,6 +38,7 @@ from elasticluster.providers.common.errors import (
     suppress_if,
 )
 from elasticluster.providers.common.firewall import warn_ignored_groups
+from elasticluster.providers.common.fixed_ips import get_fixed_ip
 from elasticluster.providers.common.instances import Machine
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import check_boot_disk
@@ -50,6 +51,8 @@ from elasticluster.providers.google.capacity import Capacity, list_markets
 from elasticluster.providers.google.catalog import Catalog, can_boot, count_threads_per_core
 from elasticluster.providers.google.client import ApiResource, Cloud, get_resource_path
 from elasticluster.providers.google.errors import is_missing
+from elasticluster.providers.google.fixed_ips import find_address, select_zones
+from elasticluster.providers.google.flavors import MachineTypes
 from elasticluster.providers.google.identity import ServiceAccount, get_name_prefix
 from elasticluster.providers.google.instances import (
     InstanceBatch,
@@ -137,6 +140,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         self._catalog = Catalog(cloud)
         self._resources = GoogleShared(cloud)
         self._has_policies: dict[str, bool] = {}  # by cluster UUID; saves most clusters a call in `release`
+        self._flavor_changes = MachineTypes(cloud, lambda: self._catalog, self.config)
         self._images = baked_images.GoogleImages(cloud)
         self._volumes = GoogleVolumes(cloud, self._machines, self._catalog)
 
@@ -312,8 +316,10 @@ class GoogleCloudProvider(BatchCloudProvider):
         )
         waits = cluster and capacity.keys.get("spot") and list_markets(capacity.keys) == (SPOT,)
         timeout = capacity.keys.get("timeout")
+        address = find_address(self._cloud, request.spec) if get_fixed_ip(request.spec) else None
         options = LaunchOptions(
-            zones=zones,
+            zones=select_zones(address, zones) if address else zones,
+            address=address,
             images=self._find_images(request, self._catalog.image),
             prefix=get_name_prefix(cluster, request.spec.kind),
             patience=float(timeout or (cluster.start_timeout if cluster and waits else 0)),
@@ -361,12 +367,22 @@ class GoogleCloudProvider(BatchCloudProvider):
         }
         return {**errors, **timeouts}
 
+    def reboot_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
+        owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
+        return failures | self._change_state("reset", owned)
+
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
-        """Start or stop instances.
+        return (
+            self._change_state("start", ids)
+            if on
+            else self._change_state("stop", ids, discardLocalSsd="false")
+        )
+
+    def _change_state(self, verb: str, ids: Sequence[str], **params: str) -> Failures:
+        """Start, stop or reset instances.
 
         Each operation takes about a minute, so all requests are sent before waiting for any of them.
         """
-        verb, params = ("start", {}) if on else ("stop", {"discardLocalSsd": "false"})
 
         def describe(name: str) -> Action:
             return Action(f"{verb} machine", f"{verb} instance '{name}'")

@@ -119,10 +119,17 @@ def to_machine(server: Any) -> Machine:
         private_ip=fixed[0]["addr"] if fixed else None,
         launch_index=_get_launch_index(server),
         reason=_get_reason(server, state),
+        flavor=get_flavor_name(server),
         address_from=str(metadata.get(FLOATING_NETWORK_KEY) or ""),
         image=str(metadata.get(IMAGE) or ""),
         started_at=_get_start_time(server),
     )
+
+
+def get_flavor_name(server: Any) -> str:
+    """Return the name of a server's flavor, or its ID before microversion 2.47."""
+    flavor = server.flavor or {}
+    return str(flavor.get("original_name") or flavor.get("id") or "")
 
 
 def _get_start_time(server: Any) -> float:

@@ -15,7 +15,13 @@ from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.engine.storage.ports import LocalDisks
-from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, UnsupportedError
+from elasticluster.exceptions import (
+    CloudProviderError,
+    CredentialsError,
+    InstanceError,
+    InstanceNotFoundError,
+    UnsupportedError,
+)
 from elasticluster.model import (
     ClusterRecord,
     Identity,
@@ -38,6 +44,7 @@ from elasticluster.providers.openstack.access_rules import explain_fault
 from elasticluster.providers.openstack.catalog import Catalog, count_gpus, get_os_release
 from elasticluster.providers.openstack.client import SERVER_TAGS, Cloud
 from elasticluster.providers.openstack.credentials import CREDENTIAL_FILES
+from elasticluster.providers.openstack.flavors import UNCONFIRMED, Resizes
 from elasticluster.providers.openstack.identity import CONSENT_HELP, Identities
 from elasticluster.providers.openstack.instances import (
     FLOATING_NETWORK_KEY,
@@ -140,6 +147,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
         self._catalog = Catalog(cloud, section)
         self._addresses: FloatingIps = FloatingIps(cloud)
         self._shared: OpenStackShared = OpenStackShared(cloud, self._addresses)
+        self._flavor_changes: Resizes = Resizes(cloud, lambda: self._catalog, self._power_on)
         self._images = baked_images.GlanceImages(cloud)
         self._volumes = CinderVolumes(cloud, self._machines)
         self._identities = Identities(cloud, section)
@@ -307,6 +315,16 @@ class OpenStackCloudProvider(BatchCloudProvider):
         errors = run_each(lambda id_: delete_server(self._cloud, id_, faults.get(id_, "")), ids)
         return errors | wait_for_deletion(self._cloud, {id_ for id_ in ids if id_ not in errors})
 
+    def reboot_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
+        def reboot(server: str) -> None:
+            action = Action.on("reboot server", server)
+            self._cloud.call(
+                action, lambda api: api.compute.reboot_server(server, "HARD"), InstanceError, repeat=False
+            )
+
+        owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
+        return failures | run_each(reboot, owned)
+
     def _switch(self, ids: Sequence[str], *, on: bool) -> Failures:
         servers = {str(server.id): server for server in list_servers(self._cloud)}
         operation: Callable[[Any], None] = self._power_on if on else self._power_off
@@ -323,6 +341,9 @@ class OpenStackCloudProvider(BatchCloudProvider):
 
     def _power_off(self, server: Any) -> None:
         """Shelve a server, or stop it if shelving is not allowed. A stopped server is still billed."""
+        if server.status in ("RESIZE", UNCONFIRMED):  # until that has finished, Nova accepts neither
+            self._flavor_changes.finish(str(server.id))
+            server = self._require_server(str(server.id))
         if str(server.status).startswith("SHELVED") or str(server.task_state).startswith(_STOPPING_TASKS):
             return
         if self.config.get("shelve", True) and server.status not in {"PAUSED", "SUSPENDED"}:  # keep their RAM

@@ -10,12 +10,19 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from elasticluster.exceptions import KeypairError, QuotaError, SecurityGroupError, SubnetError
+from elasticluster.exceptions import (
+    CloudProviderError,
+    KeypairError,
+    QuotaError,
+    SecurityGroupError,
+    SubnetError,
+)
 from elasticluster.model import KeyPair, Resource, Tags
 from elasticluster.providers.common.addresses import Address, Addresses
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import InUseError
 from elasticluster.providers.common.firewall import SSH_PORT, TCP, Rule
+from elasticluster.providers.common.fixed_ips import build_in_use_error
 from elasticluster.providers.common.instances import Machine
 from elasticluster.providers.common.keys import drop_empty
 from elasticluster.providers.common.ownership import is_owned
@@ -87,6 +94,8 @@ class FloatingIps(Addresses):
         text, network = encode_description(machine.tags, machine.id), machine.address_from
         if is_address(network):
             address = get_floating_ip(self._cloud, network)
+            if address.port_id not in (None, "", port):  # not a SubnetError, which marks the server as broken
+                raise CloudProviderError(build_in_use_error(network, f"port '{address.port_id}'").message)
             self._cloud.call(
                 Action("give address", f"associate address {network} with server '{machine.id}'"),
                 lambda api: api.network.update_ip(address, port_id=port),

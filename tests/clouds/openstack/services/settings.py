@@ -205,6 +205,7 @@ def _nova(ports: dict[str, int], state: Path) -> str:
     login = _login(ports, "nova")
     return f"""
 compute_driver = fake.FakeDriver
+allow_resize_to_same_host = True
 instances_path = {state}/nova
 api_paste_config = {paste("nova")}
 vif_plugging_is_fatal = False
