@@ -7,9 +7,11 @@ as a snapshot, and snapshots inherit the properties of the instance's image.
 from dataclasses import replace
 from types import SimpleNamespace
 
-from tests.support.providers.toy_cloud import ToyProvider, ToyService
+from tests.support.providers.toy_cloud import FLAVORS, ToyError, ToyProvider, ToyService
 
 from elasticluster.model import InstanceState
+from elasticluster.providers.common.errors import run_each
+from elasticluster.providers.common.flavors import FlavorChanges
 from elasticluster.providers.common.volumes import OWNER, Volumes, build_volume
 from elasticluster.providers.openstack import baked_images
 
@@ -29,7 +31,19 @@ class MemoryService(ToyService):
     def make(self, request, places):
         machines = super().make(request, places)
         self.booted_from |= {machine.id: request.image or "base" for machine in machines}
-        return machines
+        self.machines |= {
+            item.id: replace(item, flavor=request.spec.flavor) for item in machines if not item.flavor
+        }
+        return [self.machines[machine.id] for machine in machines]
+
+    def set_flavor(self, instance_id, flavor):
+        if self.machines[instance_id].state is not InstanceState.STOPPED:
+            raise ToyError(f"NotStopped: {instance_id}")
+        self.machines[instance_id] = replace(self.machines[instance_id], flavor=flavor)
+
+    def reboot(self, instance_id):
+        if self.machines[instance_id].state is not InstanceState.RUNNING:
+            raise ToyError(f"NotRunning: {instance_id}")
 
     def set_state(self, instance_id, state):
         super().set_state(instance_id, state)
@@ -107,6 +121,19 @@ class MemoryImages(baked_images.GlanceImages):
         return [server for server in self._cloud.api.machines if self._cloud.api.booted_from[server] == image]
 
 
+class MemoryFlavors(FlavorChanges):
+    def __init__(self, cloud):
+        self._cloud = cloud
+
+    def check(self, restarts):
+        for restart in restarts:
+            if restart.flavor not in FLAVORS:
+                raise restart.reject("there is no such flavor", "Choose another.")
+
+    def change(self, machine, flavor):
+        self._cloud.call("change a flavor", lambda api: api.set_flavor(machine.id, flavor))
+
+
 class MemoryProvider(ToyProvider):
     service = None  # set by the test
     captures_instances = True
@@ -128,6 +155,10 @@ class MemoryProvider(ToyProvider):
         super().__init__(self.service, **config)
         self._images = MemoryImages(self._cloud)
         self._volumes = MemoryVolumes(self._cloud, self._machines)
+        self._flavor_changes = MemoryFlavors(self._cloud)
+
+    def reboot_instances(self, ids):
+        return run_each(lambda key: self._cloud.call("reboot a machine", lambda api: api.reboot(key)), ids, 1)
 
     def image_base(self, spec):
         return spec.image_id

@@ -4,9 +4,10 @@ import math
 import warnings
 from pathlib import Path
 
-from tests.simulation import reports
+from tests.simulation import alerts, reports
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
+from tests.simulation.long_lived import LongLived
 from tests.simulation.runs import BEHAVIORS, Runs, Script
 from tests.simulation.sequence import EVENTS, Sequence
 from tests.simulation.site import ROUND, STOPPED, TERMINATED, Site
@@ -23,16 +24,19 @@ TURNS = [
     *["go_away"] * 3,
     *["scale", "interrupt_round", "remove_worker", "run_job", "use_block", "pause_and_resume"] * 2,
     "lose_frontend",
+    "replace_frontend",
+    "change_flavor",
     "edit_and_apply",
     "use_second_computer",
     "end_and_restart",
+    *alerts.TURNS,
 ]
 EDITS = [{"flavor": "large"}, {"flavor": "small"}, {"budget": 400}, {"budget": 60}, {"lifetime": "30h"}]
 INTERRUPTIONS = [*["pause a --yes"] * 3, "stop a --yes", "status a --json", "usage a --json"]
 MAX_ROUNDS = 8
 
 
-class Semester(Sequence):
+class Semester(LongLived, Sequence):
     """Adds limits, prices, buckets, scratch space, `run`, `with`, a second computer, time and faults.
 
     Each sequence draws its own features and mix of turns, which reaches rare combinations sooner than one
@@ -46,6 +50,7 @@ class Semester(Sequence):
         super().__init__(world, seed)
         self.site = Site(world, world._patch)
         self.runs, self.frontends = Runs(self.site, world._patch), self.site.frontends
+        self.alerts = alerts.Alerts(self)
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))
         self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
         self.has_volumes = "change_cluster" in self.turns and self.chance(0.5)  # and images, and a colleague
@@ -85,6 +90,7 @@ class Semester(Sequence):
             site.idle_limits |= {name} if "pause_when_idle" in template else set()
             site.budgets[name].add(template.get("budget", math.inf))
             self.note(f"# [cluster/{name}] {template}")
+        self.alerts.customize()
         self.note(f"# reports stops: {site.reports_stops}, keeps consoles: {site.keeps_consoles}")
 
     def take_turn(self):
@@ -92,8 +98,9 @@ class Semester(Sequence):
         self.note(f"\n# {turn}")
         if "a" not in self.state.records:
             self.run_command("start a")
-        getattr(self, turn)()
+        getattr(self.alerts if turn in alerts.TURNS else self, turn)()
         self.end_faults()
+        self.alerts.check()
         if self.chance(0.6):
             self.read_report()
 
@@ -365,8 +372,8 @@ class Semester(Sequence):
             self.inject_faults("node flush")
             self.run(f"remove-node a {node.name} --yes", self.draw_crash())
 
-    def lose(self, key):
-        state = self.random.choice([STOPPED, TERMINATED])
+    def lose(self, key, state=None):
+        state = state or self.random.choice([STOPPED, TERMINATED])
         self.note(f"# {key}, a {self.site.cloud.machines[key].tags.kind} node, is {state.value} from outside")
         self.site.lose(key, state)
         self.observe()

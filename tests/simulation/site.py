@@ -65,6 +65,8 @@ class Site:
         idle_limits: the templates in which the user has set `pause_when_idle`.
         budgets: every budget that the user has set, by template.
         abandoned_jobs: IDs of the dead instances on which the scheduler still lists a job.
+        sold_out: the flavors on which no stopped instance can start.
+        stale: IDs of the instances that still mount the /home of a deleted one, so that logins hang.
         violations: found inside a command, where an exception might be caught.
     """
 
@@ -78,7 +80,8 @@ class Site:
         self.timers, self.consoles, self.idle_limits = {}, {}, set()
         self.budgets = defaultdict(set)
         self.abandoned_jobs, self.violations = set(), []
-        self._power_off_times, self._rates = {}, {}
+        self.sold_out, self.stale = set(), set()
+        self._power_off_times = {}
         self._set_state = MemoryService.set_state
         world.config["cloud/test"]["provider"] = f"{__name__}:SiteProvider"
         patch.setattr(SiteProvider, "site", self)
@@ -107,6 +110,7 @@ class Site:
 
     def _patch_cloud(self, patch):
         make, describe = MemoryService.make, toy_cloud.ToyProvider._describe
+        set_flavor = MemoryService.set_flavor
 
         def create(service, request, places):
             known = {*service.machines}
@@ -117,7 +121,9 @@ class Site:
             return self.call("cloud create", lambda: create(*args), NoAnswerError)
 
         def set_state_or_fail(_service, key, state):
-            cause = self.cause or set()
+            cause, machine = self.cause or set(), self.cloud.machines.get(key)
+            if state is RUNNING and machine and machine.state is STOPPED and machine.flavor in self.sold_out:
+                raise toy_cloud.ToyError(f"NoRoom: {machine.flavor}")
             self.call(f"cloud {state.value}", lambda: self.set_state(key, state, cause), NoAnswerError)
 
         def describe_or_fail(*args, **kwargs):
@@ -125,19 +131,37 @@ class Site:
 
         patch.setattr(MemoryService, "make", create_or_fail)
         patch.setattr(MemoryService, "set_state", set_state_or_fail)
+        patch.setattr(
+            MemoryService, "set_flavor", self._make_fallible("cloud flavor", set_flavor, NoAnswerError)
+        )
+        patch.setattr(
+            MemoryService, "reboot", self._make_fallible("cloud reboot", self._reboot, NoAnswerError)
+        )
         patch.setattr(toy_cloud.ToyProvider, "_describe", describe_or_fail)
 
     def _boot_new(self, machine, spec):
-        machine = self.cloud.machines[machine.id] = replace(machine, flavor=spec.flavor)
         self._report_start(machine.id)
-        self._rates[machine.id] = PRICES[spec.flavor] if self.lists_prices else 1
-        self.bill.start(machine.tags.uuid, machine.id, self._rates[machine.id])
+        self._start_billing(machine)
         timer = self.timers[machine.id] = Timer(booted=self.now)
         if "install.sh" in spec.image_userdata:
             timer.install(simulated_nodes.split_words(spec.image_userdata))
         if spec.kind == "frontend":  # with an empty queue
             self.nodes.schedulers.pop(machine.tags.name, None)
         return self.cloud.machines[machine.id]
+
+    def _start_billing(self, machine):
+        self.bill.start(machine.tags.uuid, machine.id, PRICES[machine.flavor] if self.lists_prices else 1)
+
+    def _reboot(self, _service, key):
+        uuid = self.cloud.machines[key].tags.uuid
+        if any(
+            (item.tags.uuid, item.tags.kind) == (uuid, "frontend") for item in self.cloud.machines.values()
+        ):
+            self.violations.append("a node is rebooted although its frontend exists")
+        self.data.secure(JOB, key)  # it was lost with the queue
+        self.nodes.jobs.discard(key)
+        self.stale.discard(key)
+        self.timers[key].booted, self.timers[key].is_current = self.now, False
 
     def _report_start(self, key):
         if hasattr(self.cloud.machines[key], "started_at"):  # so that 2.0.0 can be run for comparison
@@ -149,7 +173,8 @@ class Site:
         if state is before.state:
             return
         if state is RUNNING:
-            self.bill.start(before.tags.uuid, key, self._rates[key])
+            self._start_billing(before)
+            self.stale.discard(key)
             self._report_start(key)
             self.data.power_on(key)
             self.timers[key].booted, self.timers[key].is_current = self.now, False
@@ -168,6 +193,8 @@ class Site:
 
     def lose(self, key, state):
         """Stop or terminate an instance behind ElastiCluster's back."""
+        if state is TERMINATED and key in self.nodes.homes:
+            self.stale.update({*self._list_peers(key)} - {key})
         self.set_state(key, state, {ACCIDENT})
         if key in self.nodes.jobs:
             self.nodes.jobs.remove(key)
@@ -274,9 +301,9 @@ class Site:
     def _probe(self, targets):
         silent = ProbeResult(failure=Failure(layer=Layer.TIMED_OUT, message="did not respond"))
         results = simulated_nodes.probe(targets)
-        return {
-            item.name: results[item.name] if self.answers(item.instance_id) else silent for item in targets
-        }
+        answering = {item.name for item in targets if self.answers(item.instance_id)}
+        answering -= {item.name for item in targets if item.instance_id in self.stale}
+        return {name: result if name in answering else silent for name, result in results.items()}
 
     def _output(self, target, command, seconds):
         self.world.count_side_effect()

@@ -41,6 +41,7 @@ def start(
     nodes: Mapping[str, int] | None = None,
     keep_failed: bool = False,
     change_hosts: bool = False,
+    change_flavors: bool = False,
     **options: Unpack[_Options],
 ) -> Cluster:
     """Start a cluster from a template, and return it once it is ready for jobs.
@@ -55,6 +56,7 @@ def start(
         keep_failed: if a new cluster fails to start or is interrupted, leave it to the template's
             ``start_failure`` instead of destroying it.
         change_hosts: consent to the changes that setup makes on existing hosts.
+        change_flavors: start the nodes of a paused cluster on the template's flavors, keeping their disks.
         **options: `config`, `storage` and `progress`, as for :func:`load`.
 
     Raises:
@@ -76,7 +78,7 @@ def start(
     block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused
     try:
         with use_options(session.flags):
-            workflow.run(change_hosts=change_hosts)
+            workflow.run(change_hosts=change_hosts, change_flavors=change_flavors)
     except BaseException as error:
         _clean_up(workflow, error, destroy=workflow.created and not keep_failed)
         raise

@@ -20,8 +20,8 @@ RELEASE_EFFECTS = (
 )
 
 
-def add_yes_option(parser: Any) -> None:
-    parser.add_argument("-y", "--yes", action="store_true", help="Do not ask before changing existing hosts.")
+def add_yes_option(parser: Any, what: str = "existing hosts") -> None:
+    parser.add_argument("-y", "--yes", action="store_true", help=f"Do not ask before changing {what}.")
 
 
 def confirm_host_changes(command: Command, changes: HostChanges) -> None:

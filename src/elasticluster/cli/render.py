@@ -210,6 +210,8 @@ def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
         lines += [f"  + {name} ({details})" for name in batch.names]
     lines += [f"  = {name} (instance {machine.id})" for name, machine in plan.present.items()]
     lines += [f"  > {name} would be restarted" for name in plan.resume]
+    lines += [f"  > {name} would get flavor {change.new}" for name, change in plan.flavors.items()]
+    lines += [f"  > {name} would be rebooted, ending its jobs" for name in plan.reboot]
     lines += [f"  - instance {instance_id} is broken and would be replaced" for instance_id in plan.discard]
     lines += [f"  ? instance {instance.id} belongs to no node" for instance in plan.unmatched]
     lines += [f"  ! {name} would be replaced, losing: {lost}" for name, lost in plan.replaced.items()]

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import print_autoscaler
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.hosts import format_release
+from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
+from elasticluster.cli.hosts import add_yes_option, format_release
 from elasticluster.cli.limits import format_spent
 from elasticluster.cli.run import print_unfinished_runs
 from elasticluster.cli.start import (
@@ -168,6 +169,7 @@ class Resume(Command):
             help="Power off after this time, such as 4h (default: renew only an expired lifetime).",
         )
         add_start_options(parser)
+        add_yes_option(parser, "flavors")
 
     def execute(self) -> int:
         from elasticluster.cluster._handle import Handle
@@ -177,12 +179,13 @@ class Resume(Command):
         workflow = bring_up.Resume(
             Handle.of(cluster), build_options(self.params), lifetime=self.params.lifetime
         )
+        confirm_flavor_changes(self, workflow)
         plan = show_planning(self, workflow)
         report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
-        return print_verdict(self, report)
+        return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
 
     def how_to_go_on(self) -> str:
         return f"To continue: {self.line('resume', self.params.cluster)}"

@@ -13,7 +13,7 @@ from elasticluster.cluster._providers import Providers
 from elasticluster.engine import resize, start
 from elasticluster.engine.events import ignore
 from elasticluster.engine.operation import Context
-from elasticluster.engine.plan import StartPlan
+from elasticluster.engine.plan import FlavorChange, StartPlan
 from elasticluster.engine.ports import EventLog, SetupProvider
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, ComponentRef, NodeSpec
@@ -74,7 +74,11 @@ class Draft:
         return replace(context, tell=ignore) if quiet else context
 
     def dry_run(
-        self, specs: Mapping[str, NodeSpec] | None = None, *, only: Collection[str] | None = None
+        self,
+        specs: Mapping[str, NodeSpec] | None = None,
+        *,
+        only: Collection[str] | None = None,
+        flavors: Mapping[str, FlavorChange] | None = None,
     ) -> StartPlan:
         """Run the preflight checks for starting all nodes, or for adding those named in `only`."""
         if only is None:
@@ -85,7 +89,7 @@ class Draft:
         context = replace(self.context(), log=EventLog())
         if only is not None:
             resize.check_quorum(record, context, only)
-        return start.check_start(record, context, store.key_pair(record), specs, only)
+        return start.check_start(record, context, store.key_pair(record), specs, only, flavors)
 
     def commit(self) -> None:
         """Apply the edits to the cluster object. The next operation that passes its preflight saves them."""

@@ -20,6 +20,7 @@ from elasticluster.engine.images.bake import Baked, bake_images
 from elasticluster.engine.images.cache import destroy_leftover_builders
 from elasticluster.engine.limits.enforce import extend_lifetime
 from elasticluster.engine.limits.ledger import as_incomplete
+from elasticluster.engine.plan import FlavorChange
 from elasticluster.engine.progress import trace
 from elasticluster.engine.resize import ShrinkOptions
 from elasticluster.exceptions import ClusterError, ElastiClusterError
@@ -35,7 +36,12 @@ log = logging.getLogger("elasticluster")
 
 @contextlib.contextmanager
 def operation(
-    handle: Handle, action: str, nodes: Collection[str] = (), *, traced: bool = True
+    handle: Handle,
+    action: str,
+    nodes: Collection[str] = (),
+    *,
+    traced: bool = True,
+    flavors: Mapping[str, FlavorChange] | None = None,
 ) -> Iterator[Recorder]:
     """Run a block as one operation on the locked cluster, and log it in the history.
 
@@ -43,6 +49,7 @@ def operation(
 
     Args:
         traced: also record the timings, and save the usage totals afterwards.
+        flavors: the confirmed flavor changes, for a frontend that has to be started before the operation.
     """
     scaling = action == "autoscale"
     recorder = Recorder(handle, "scaling" if scaling else "command")
@@ -50,7 +57,7 @@ def operation(
         stack.enter_context(handle.lock())
         handle.runner.close()  # an operation may reboot nodes, or change the login user's groups
         stack.callback(handle.runner.close)
-        admitted = stack.enter_context(handle.mirror.admit(action))
+        admitted = stack.enter_context(handle.mirror.admit(action, flavors))
         if not scaling:
             stack.enter_context(recorder.command(admitted, nodes))
         stack.callback(setattr, handle, "recorder", handle.recorder)
@@ -92,7 +99,7 @@ def bring_up(handle: Handle, options: StartOptions) -> Report:
     _require_restorable_provider(handle)
     _check_setup(handle, options)
     options = replace(_with_defaults(handle, options), specs=options.specs or handle.specs)
-    with operation(handle, "resume" if handle.record.paused else "start"):
+    with operation(handle, "resume" if handle.record.paused else "start", flavors=options.flavors):
         context = _managed.guard(handle.context())
         report = _adopt_report(handle, start.start_cluster(handle.record, context, options))
         report = _managed.finish(handle, report, options)

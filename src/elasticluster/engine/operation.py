@@ -25,6 +25,7 @@ from elasticluster.engine.events import (
 from elasticluster.engine.evidence import record_failures
 from elasticluster.engine.limits.ledger import settle
 from elasticluster.engine.limits.prices import PriceLookup
+from elasticluster.engine.plan import FlavorChange
 from elasticluster.engine.ports import Clock, CloudProvider, ClusterStore, EventLog, SetupProvider, SshProber
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import CloudProviderError, ClusterConflict, ConfigurationError
@@ -81,6 +82,7 @@ class Operation:
         fresh: whether the cluster was not stored before this run.
         starting: whether this is a `start` or `resume`, which restores minimum sizes and renews the lifetime.
         lifetime: the length of a new lifetime that the user requested, in seconds.
+        flavors: the flavor changes that the user has confirmed; later, those that were made.
         baking: whether the nodes are standalone image builders, which boot from base images.
         bases: when baking, each kind's base image fingerprint, read just before creating the instances.
     """
@@ -95,6 +97,7 @@ class Operation:
         self.fresh = False
         self.starting = False
         self.lifetime: float | None = None
+        self.flavors: dict[str, FlavorChange] = {}
         self.prices = PriceLookup()
         self.baking = False
         self.bases: Mapping[str, str] = {}

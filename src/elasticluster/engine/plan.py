@@ -20,6 +20,16 @@ class Batch:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FlavorChange:
+    """A new flavor for an existing instance. `restarts` is whether a running one has to be shut down."""
+
+    instance: str
+    old: str
+    new: str
+    restarts: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class StartPlan:
     """The actions that `start` will take.
 
@@ -31,7 +41,9 @@ class StartPlan:
         leaving: instance IDs of nodes pending removal, by node name; an unknown ID is empty.
         unmatched: instances that have this cluster's UUID but match no node.
         kinds_there: node kinds that already have an instance, and so keep their stored specification.
+        flavors: the confirmed flavor changes, by node name.
         replaced: the data lost by recreating each previously used node, by name. Set by the preflight.
+        reboot: names of the running nodes that lose the server of their ``/home``. Set by the preflight.
         hosts: the existing hosts to claim, and how they will change. Set by the preflight.
         forecast: the record with the resulting prices and deadlines. Set by a dry run.
     """
@@ -43,7 +55,9 @@ class StartPlan:
     leaving: Mapping[str, str] = field(default_factory=dict)
     unmatched: tuple[Instance, ...] = ()
     kinds_there: frozenset[str] = frozenset()
+    flavors: Mapping[str, FlavorChange] = field(default_factory=dict)
     replaced: Mapping[str, str] = field(default_factory=dict)
+    reboot: tuple[str, ...] = ()
     hosts: tuple[HostPlan, ...] = ()
     forecast: ClusterRecord | None = field(default=None, compare=False)
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from elasticluster.engine import flavors
 from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.events import Phase
@@ -24,13 +25,14 @@ from elasticluster.engine.launch.connect import (
 )
 from elasticluster.engine.launch.create import create
 from elasticluster.engine.launch.preflight import run_preflight
+from elasticluster.engine.launch.reboot import reboot_survivors
 from elasticluster.engine.launch.rollback import delete_record, rollback
 from elasticluster.engine.limits.enforce import arm_timers, check_limits, commit_limits, preview_limits
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
 from elasticluster.engine.operation import Context, Operation, update_from_instance
-from elasticluster.engine.plan import Batch, StartPlan, plan_start
+from elasticluster.engine.plan import Batch, FlavorChange, StartPlan, plan_start
 from elasticluster.engine.scaling.kinds import restore_floor
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.storage.checks import check_storage
@@ -62,6 +64,7 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     """
     operation = Operation.begin(cluster, context)
     operation.starting, operation.lifetime = True, options.lifetime
+    operation.flavors = {**options.flavors}
     operation.fresh = cluster.name not in context.store.names()
     if operation.fresh:  # its key pair and trace need a record, which is deleted if the preflight fails
         new = replace(operation.cluster, unconfirmed_intervals=())  # a program can restart a stopped cluster
@@ -113,9 +116,20 @@ def bring_up_nodes(
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
     boot(operation, timeout, resumed, only)
     connect(operation, key, timeout, only)
+    if restored := flavors.restore_failed(operation):
+        _retry_restored(operation, restored, key)
     arm_timers(operation, only)
     if unanswered:
         _destroy_duplicates(operation, unanswered, known)
+
+
+def _retry_restored(operation: Operation, restored: Collection[str], key: KeyPair) -> None:
+    """Wait for the nodes that have their old flavor again, and for those that may have failed with them."""
+    down = [node for node in operation.cluster.nodes if node.state is NodeState.DOWN and node.instance_id]
+    operation.update(replace(node, state=NodeState.CREATING, failure=None) for node in down)
+    names, timeout = [node.name for node in down], operation.cluster.start_timeout
+    boot(operation, timeout, restored, names)
+    connect(operation, key, timeout, names)
 
 
 def _destroy_duplicates(operation: Operation, tokens: Collection[str], known: Collection[str]) -> None:
@@ -142,6 +156,12 @@ def _observe_instances(operation: Operation) -> Sequence[Instance]:
     cluster, context = operation.cluster, operation.context
     listing = list_cluster_instances(cluster, context.provider, strict=True)
     operation.cluster = reconcile(cluster, context, listing)
+    for stored in cluster.nodes if operation.starting else ():
+        actual = operation.node(stored.name).spec.flavor
+        if actual != stored.spec.flavor and stored.name not in operation.flavors:
+            operation.warn(
+                f"Node {stored.name} has flavor {actual} on the cloud, no longer {stored.spec.flavor}."
+            )
     return listing
 
 
@@ -153,7 +173,9 @@ def _plan_operation(
         record_lost_instances(operation.cluster, operation.context, listing)
     if operation.starting:
         operation.cluster = restore_floor(operation.cluster, listing)
-    return plan_start(operation.cluster, listing, specs or {})
+    cluster, provider = operation.cluster, operation.context.provider
+    plan = plan_start(cluster, listing, specs or {})
+    return replace(plan, flavors=flavors.select_possible(cluster, provider, plan, operation.flavors))
 
 
 def create_missing(
@@ -167,7 +189,7 @@ def create_missing(
 ) -> Collection[str]:
     """Run the preflight checks, save the cluster and execute the plan.
 
-    Return the names of the nodes that were resumed.
+    Return the names of the nodes that were resumed or rebooted.
     """
     provider = operation.context.provider
     full_plan = plan
@@ -196,9 +218,12 @@ def create_missing(
     provider.prepare(operation.cluster, key)
     _clear_for_creation(operation, plan)
     commit_limits(operation, plan)
-    resumed = _resume(operation, plan)
+    rebooted = reboot_survivors(operation, plan)
+    restored = flavors.apply_changes(operation, plan)
+    stopped = (*restored, *(name for name in plan.resume if name not in plan.flavors))
+    resumed = _resume(operation, replace(plan, resume=stopped))
     create(operation, requests)
-    return resumed
+    return {*rebooted, *operation.flavors, *resumed}
 
 
 def _clear_for_creation(operation: Operation, plan: StartPlan) -> None:
@@ -227,10 +252,11 @@ def check_start(
     key: KeyPair,
     specs: Mapping[str, NodeSpec] | None = None,
     only: Collection[str] | None = None,
+    changes: Mapping[str, FlavorChange] | None = None,
 ) -> StartPlan:
     """Run the preflight checks of :func:`bring_up_nodes` without fetching images or changing anything."""
     operation = Operation.begin(cluster, context, only)
-    operation.starting = only is None
+    operation.starting, operation.flavors = only is None, {**(changes or {})}
     plan = restrict_plan(_plan_operation(operation, specs, dry_run=True), only, operation.cluster)
     plan, requests = run_preflight(operation, plan, key)
     check_images(requests, context)

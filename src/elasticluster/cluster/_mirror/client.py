@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple, Protocol
 
@@ -25,7 +25,7 @@ from elasticluster.engine.limits.ledger import as_incomplete
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, with_address
-from elasticluster.engine.plan import plan_start
+from elasticluster.engine.plan import FlavorChange, StartPlan, plan_start
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.engine.start import check_start
 from elasticluster.engine.wait import wait_until
@@ -84,6 +84,7 @@ class Mirror:
         self._handle = handle
         self.remote: ClusterRecord | None = None  # as last read by `refresh`; untrusted
         self._woken: Wake | None = None  # by the operation that is being admitted
+        self._flavors: Mapping[str, FlavorChange] = {}  # that it is to apply
 
     @property
     def _store(self) -> ClusterStore:
@@ -144,7 +145,7 @@ class Mirror:
             copy_history(link.session, self._handle.history, jobs=jobs)
 
     @contextlib.contextmanager
-    def admit(self, action: str) -> Iterator[str]:
+    def admit(self, action: str, flavors: Mapping[str, FlavorChange] | None = None) -> Iterator[str]:
         """Prepare a locked cluster for an operation, or raise an error if that needs the frontend.
 
         Yields the operation's name, which is ``resume`` if the frontend turns out to be paused.
@@ -153,11 +154,12 @@ class Mirror:
         if not (link and link.is_remote):
             yield action
             return
-        outer, self._woken = self._woken, None
+        outer = self._woken, self._flavors
+        self._woken, self._flavors = None, flavors or {}
         try:
             yield from self._admit(link, action)
         finally:
-            self._woken = outer
+            self._woken, self._flavors = outer
 
     def _admit(self, link: Link, action: str) -> Iterator[str]:
         with self._pausing_on_failure(link, lambda: True):
@@ -301,11 +303,12 @@ class Mirror:
         if frontend is None or frontend.name not in present:
             self._promote(link, listing)
             return
+        checked: Mapping[str, FlavorChange] = {}
         with contextlib.suppress(LimitError):  # the mirror may be too old to judge the budget by
-            self._run_preflight()
+            checked = self._run_preflight().flavors
         context.provider.prepare(record, self._store.key_pair(record))  # admits this computer's address
         if record.paused or present[frontend.name].state is not InstanceState.RUNNING:
-            self._wake(link, listing)
+            self._wake(link, listing, checked)
         elif self._reconnect(link, self._store.load(handle.name), _FIREWALL_DELAY):
             self._rebase(self._store.load(handle.name))
             self.catch_up()
@@ -362,15 +365,16 @@ class Mirror:
         link.forget()
         handle.adopt(replace(promoted, autoscaler=autoscaler))  # saved once the preflight has passed
 
-    def _wake(self, link: Link, listing: Sequence[Instance]) -> None:
+    def _wake(self, link: Link, listing: Sequence[Instance], flavors: Mapping[str, FlavorChange]) -> None:
         """Start the frontend and its gateway, and continue from its record."""
         handle = self._handle
         mirror = self._store.load(handle.name)
         self._woken = wake = Wake(mirror, handle.context(), listing)
         handle.listener(Notice(f"Starting {' and '.join(wake.names)} to read the cluster's record …"))
-        wake.start()
-        if not self._reconnect(link, mirror, mirror.start_timeout):
-            raise link.build_error(mirror)
+        wake.start(flavors)
+        while not self._reconnect(link, mirror, mirror.start_timeout):
+            if not wake.restore_flavors(link.reason):
+                raise link.build_error(mirror)
         self._store.save(located := self._locate(self._store.load(handle.name)))
         self.catch_up(jobs=True)
         record = wake.merge(located, is_current=not link.obstacle)
@@ -381,9 +385,9 @@ class Mirror:
         if not link.obstacle:
             self._run_preflight()
 
-    def _run_preflight(self) -> None:
-        record, context = self._handle.record, self._handle.context()
-        check_start(record, replace(context, tell=ignore), self._store.key_pair(record))
+    def _run_preflight(self) -> StartPlan:
+        record, context = self._handle.record, replace(self._handle.context(), tell=ignore)
+        return check_start(record, context, self._store.key_pair(record), changes=self._flavors)
 
     def _rebase(self, stored: ClusterRecord) -> None:
         """Give the cluster object a new stored state, keeping its unsaved settings and nodes."""

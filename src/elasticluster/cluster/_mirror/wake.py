@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
+from elasticluster.engine.flavors import restore_flavor, resume_instance, start_on_new_flavor
 from elasticluster.engine.limits.ledger import as_incomplete, start_counting
 from elasticluster.engine.limits.power_off import read_power_off_time
 from elasticluster.engine.limits.reconcile import mark_paused, reconcile, record_stops
 from elasticluster.engine.operation import Context
-from elasticluster.engine.plan import plan_start
+from elasticluster.engine.plan import FlavorChange, plan_start
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.sweep import pause_all
 from elasticluster.exceptions import ElastiClusterError
@@ -35,11 +36,27 @@ class Wake:
         self._stopped = {n: present[n].id for n in self.names if present[n].state is InstanceState.STOPPED}
         self._paused, self._context, self._listing = mirror, context, listing
         self._time = context.wall_time()
+        self._changed: dict[str, FlavorChange] = {}
 
-    def start(self) -> None:
-        if self._stopped:
-            for error in self._context.provider.resume_instances([*self._stopped.values()]).values():
+    def start(self, flavors: Mapping[str, FlavorChange]) -> None:
+        """Start the instances. Their flavors must change now, because the command then depends on them."""
+        stopped = {**self._stopped}
+        for name in (name for name in self.names if name in flavors):
+            stopped[name] = flavors[name].instance
+            if start_on_new_flavor(self._context, name, flavors[name]):
+                self._changed[name] = flavors[name]
+                del stopped[name]
+        if stopped:
+            for error in self._context.provider.resume_instances([*stopped.values()]).values():
                 raise error
+
+    def restore_flavors(self, reason: str) -> bool:
+        """Restart the changed instances on their old flavors, and return whether there were any."""
+        changed, self._changed = self._changed, {}
+        for name, change in changed.items():
+            restore_flavor(self._context, name, change, reason)
+            resume_instance(self._context, change.instance)
+        return bool(changed)
 
     def merge(self, record: ClusterRecord, *, is_current: bool) -> ClusterRecord:
         """Return the frontend's record with any pause that it missed, and the woken nodes running."""

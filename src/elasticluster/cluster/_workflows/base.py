@@ -66,6 +66,7 @@ class Workflow(ABC, Generic[_PlanT]):
 
     Attributes:
         log_path: the log that :meth:`apply` wrote, unless it was deleted with the cluster.
+        change_flavors: whether the user has confirmed the flavor changes in :attr:`edits`.
     """
 
     scope: Scope
@@ -76,6 +77,7 @@ class Workflow(ABC, Generic[_PlanT]):
         self.handle = handle
         self.options = options or StartOptions()
         self.log_path: Path | None = None
+        self.change_flavors = False
         self._applies_edits = apply_edits and not handle.providers.supplied
 
     @cached_property
@@ -100,7 +102,9 @@ class Workflow(ABC, Generic[_PlanT]):
         return self.options.configure and not (self.scope.resizes or has_filters(self.options.extra_args))
 
     def report_edits(self) -> EditReport:
-        return EditReport(self.edits, self.scope, full_setup=self._is_full_setup)
+        return EditReport(
+            self.edits, self.scope, full_setup=self._is_full_setup, change_flavors=self.change_flavors
+        )
 
     @abstractmethod
     def plan(self, *, dry_run: bool = False) -> _PlanT:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
+from collections.abc import Mapping
 from dataclasses import replace
 
 from elasticluster.cluster._handle import Handle
@@ -11,8 +12,9 @@ from elasticluster.cluster._workflows.edits import Scope
 from elasticluster.cluster._workflows.hosts import HostChanges, find_further_changes
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.deadlines import parse_lifetime
-from elasticluster.engine.plan import StartPlan
+from elasticluster.engine.plan import FlavorChange, StartPlan
 from elasticluster.model import Report, Verdict
+from elasticluster.naming import format_names
 
 
 class BringUp(Workflow[Plan]):
@@ -20,24 +22,38 @@ class BringUp(Workflow[Plan]):
 
     scope = Scope.CLUSTER
 
+    @property
+    def flavors(self) -> Mapping[str, FlavorChange]:
+        """The confirmed flavor changes, by node name."""
+        return self.edits.flavors if self.change_flavors else {}
+
+    def describe_unchanged(self, report: Report) -> str:
+        """Return a sentence about the confirmed flavor changes that were not made, if there are any."""
+        nodes = (node for node in report.cluster.nodes if node.name in self.flavors)
+        names = [node.name for node in nodes if node.spec.flavor != self.flavors[node.name].new]
+        return f"The flavor of {format_names(names)} was not changed." if names else ""
+
     def apply(self, plan: Plan) -> Report:
         """Carry out a plan, and report each node's outcome."""
         with plan.draft.committed():
             return self._logged(self._bring_up)
 
-    def run(self, *, change_hosts: bool = False) -> Report:
+    def run(self, *, change_hosts: bool = False, change_flavors: bool = False) -> Report:
         """Plan and apply, without prompting. If the cluster is ready despite failed nodes, warn about them.
 
         Raises:
             ConfirmationRefused: existing hosts would change, and `change_hosts` is not set.
             ClusterNotReady: too few nodes are usable, or setup failed.
         """
+        self.change_flavors = change_flavors
         with self._approved_plan(change_hosts=change_hosts) as plan:
             report = self.apply(plan)
         if report.verdict is Verdict.NOT_READY:
             raise build_not_ready_error(report, self.log_path)
         for name, failure in report.lost.items():
             self._warn(f"Node {name} is not usable: {failure}")
+        if unchanged := self.describe_unchanged(report):
+            self._warn(unchanged)
         return report
 
     @abstractmethod
@@ -62,11 +78,12 @@ class Resume(BringUp):
         draft = self.edits.draft
         self._check_agent()
         self._check_locally(draft)
-        return Plan(draft=draft, instances=draft.dry_run(self.edits.specs) if dry_run else StartPlan())
+        instances = draft.dry_run(self.edits.specs, flavors=self.flavors) if dry_run else StartPlan()
+        return Plan(draft=draft, instances=instances)
 
     def _bring_up(self) -> Report:
         return self.handle.cluster.bring_up(
-            replace(self.options, specs=self.edits.specs, lifetime=self._lifetime)
+            replace(self.options, specs=self.edits.specs, lifetime=self._lifetime, flavors=self.flavors)
         )
 
 

@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._workflows.edits import Edits, Scope
+from elasticluster.cluster._workflows.edits import Edits, Scope, is_flavor_edit
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
+from elasticluster.engine.flavors import can_change_flavors
 from elasticluster.engine.removal.checks import can_replace_nodes
 from elasticluster.model import VolumeSpec
+from elasticluster.naming import format_names
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,13 +27,14 @@ class EditReport:
 
     Args:
         full_setup: whether the workflow runs every setup task on all nodes.
+        change_flavors: whether the user has confirmed the flavor changes.
 
     Attributes:
         applied: a line for each edit that the workflow applies.
         skipped: the lines for the other edits, grouped by remedy.
     """
 
-    def __init__(self, edits: Edits, scope: Scope, *, full_setup: bool) -> None:
+    def __init__(self, edits: Edits, scope: Scope, *, full_setup: bool, change_flavors: bool = False) -> None:
         self.applied: list[str] = []
         self.skipped: dict[Remedy | None, list[str]] = {}
         self._edits, self._scope, self._full_setup = edits, scope, full_setup
@@ -39,6 +42,11 @@ class EditReport:
         self._needs_setup = {key: f"{key}: changed" for key in record.pending_edits if edits.template}
         for edit in edits.differences:
             self._add(edit)
+        for line in map(str.strip, self.describe_flavors()):
+            if change_flavors:
+                self.applied.append(line)
+            else:
+                self._skip(line, Remedy("To apply, keeping the disks", ((*self._bring_up, "--yes"),)))
         setup = ("resume" if record.paused else "setup", record.name)
         for line in self._needs_setup.values():
             if full_setup and not (record.paused and scope is Scope.SETUP):
@@ -59,6 +67,19 @@ class EditReport:
         heading = f"Cluster `{self._record.name}` differs from template `{self._record.template}`."
         return "\n".join([heading, *lines]) if lines else ""
 
+    def describe_flavors(self) -> list[str]:
+        """Return an indented line for each group of nodes whose flavor the workflow can change."""
+        groups: dict[str, list[str]] = {}
+        for node in self._record.nodes:
+            if change := self._edits.flavors.get(node.name):
+                notes = ["restarts running nodes, ending their jobs"] * change.restarts
+                notes += ["the price is still `hourly_cost`"] * (
+                    node.kind in self._record.limits.hourly_costs
+                )
+                effects = f" ({'; '.join(notes)})" if notes else ""
+                groups.setdefault(f"{change.old} -> {change.new}{effects}", []).append(node.name)
+        return [f"  flavor of {format_names(names)}: {text}" for text, names in groups.items()]
+
     def _add(self, edit: Difference) -> None:
         line = _format_edit(edit.subject, edit.stored, edit.wanted)
         if edit.subject == VOLUMES:
@@ -69,7 +90,7 @@ class EditReport:
         elif edit.unlisted and self._can_replace(edit.unlisted):
             self._skip(line, Remedy("To release", (("remove-node", self._record.name, *edit.unlisted),)))
         elif edit.fate is Disposition.KEPT:
-            self._skip(line, self._suggest_replacement(edit.made_of))
+            self._skip(line, self._suggest_replacement(edit.made_of, is_flavor=is_flavor_edit(edit)))
         elif edit.fate is Disposition.SET_UP:
             self._add_pending(edit, line)
         elif (
@@ -109,6 +130,11 @@ class EditReport:
     def _can_replace(self, names: Sequence[str]) -> bool:
         return can_replace_nodes(self._record, self._edits.draft.context(), names)
 
+    def _can_pause_for_flavors(self) -> bool:
+        provider, record = self._edits.draft.cloud_provider, self._record
+        permanent = (node for node in record.nodes if node.kind not in record.elastic)
+        return can_change_flavors(provider) and all(node.market != "spot" for node in permanent)
+
     def _suggest_resize(self, arguments: Sequence[str]) -> Remedy:
         kind = arguments[-1].partition(":")[2]
         if any(edit.made_of == kind and edit.fate is Disposition.KEPT for edit in self._edits.differences):
@@ -117,7 +143,7 @@ class EditReport:
         effect = ", destroying nodes and their local files" if destroys else ""
         return Remedy(f"To apply{effect}", ((*arguments, self._record.name),))
 
-    def _suggest_replacement(self, kind: str) -> Remedy:
+    def _suggest_replacement(self, kind: str, *, is_flavor: bool = False) -> Remedy:
         """Suggest replacing the nodes of a kind, or recreating the cluster if they are essential."""
         record, template = self._record, self._edits.template
         names = [node.name for node in record.of_kind(kind) if node.staying]
@@ -128,6 +154,9 @@ class EditReport:
             wanted = template.kinds[kind].count
             counts = (*(("--add", f"{wanted}:{kind}") if wanted else ()), "--remove", f"{len(names)}:{kind}")
             return Remedy(replacing, (("resize", "-t", record.template, *counts, record.name),))
+        if is_flavor and self._can_pause_for_flavors():
+            restart = ("pause", record.name), ("resume", record.name, "--yes")
+            return Remedy("To apply, ending running jobs but keeping the disks", restart)
         recreate = ("stop", record.name), ("start", record.template, "-n", record.name)
         if record.uses_existing_hosts:
             return Remedy("To apply, ending all jobs", recreate)

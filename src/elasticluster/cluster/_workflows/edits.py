@@ -20,7 +20,9 @@ from elasticluster.config.differences import (
 )
 from elasticluster.config.source import TemplateSource
 from elasticluster.config.template import Template
+from elasticluster.engine.flavors import find_changes, with_flavors
 from elasticluster.engine.inspection.summary import was_set_up
+from elasticluster.engine.plan import FlavorChange
 from elasticluster.engine.start import read_start_plan
 from elasticluster.engine.volumes.attach import merge_volumes
 from elasticluster.model import ClusterRecord, NodeSpec, VolumeSpec
@@ -48,6 +50,7 @@ class Edits:
         template: None if the cluster has no template, and so no differences.
         volume_change: the stored volumes and those that a setup would mount, if they differ.
         rejected_volumes: a message for each volume edit that cannot be applied.
+        flavors: the flavor changes that need only a confirmation, by node name. `differences` omits them.
     """
 
     draft: Draft
@@ -55,6 +58,7 @@ class Edits:
     differences: tuple[Difference, ...] = ()
     volume_change: tuple[tuple[VolumeSpec, ...], tuple[VolumeSpec, ...]] | None = None
     rejected_volumes: tuple[str, ...] = ()
+    flavors: Mapping[str, FlavorChange] = field(default_factory=dict)
     specs: Mapping[str, NodeSpec] = field(default_factory=dict)
     """The template's node specs, which kinds without instances use instead of their stored ones."""
 
@@ -87,16 +91,25 @@ def plan_edits(
         found = tuple(replace(d, fate=Disposition.SET_UP) if d.subject in deferred else d for d in found)
     old = {kind: item.spec for kind, item in kept.elastic.items() if item != merged.elastic.get(kind)}
     specs = {kind: nodes.spec for kind, nodes in template.kinds.items()} | old
+    flavors: Mapping[str, FlavorChange] = {}
     if scope is not Scope.CLUSTER:
         found = refine_differences(found, specs)
     elif any(edit.made_of for edit in found) and any(node.requested for node in record.nodes):
-        found = refine_differences(found, {*read_start_plan(kept, draft.context(), specs).kinds_there, *old})
-    edits = Edits(draft=draft, template=template, differences=found, specs=specs)
+        plan = read_start_plan(kept, draft.context(), specs)
+        if full_setup and (flavors := find_changes(kept, draft.cloud_provider, plan, specs)):
+            remaining = filter(is_flavor_edit, differences(with_flavors(record, flavors), template, secrets))
+            found = (*(edit for edit in found if not is_flavor_edit(edit)), *remaining)
+        found = refine_differences(found, {*plan.kinds_there, *old})
+    edits = Edits(draft=draft, template=template, differences=found, specs=specs, flavors=flavors)
     if any(edit.subject == VOLUMES for edit in found):
         edits = _merge_volumes(edits, template, scope)
     if scope is not Scope.CLUSTER:
         edits = _keep_open_ports(edits, record)
     return _track_pending(edits)
+
+
+def is_flavor_edit(edit: Difference) -> bool:
+    return bool(edit.made_of) and edit.subject.startswith("flavor of ")
 
 
 def draft_from_template(handle: Handle, template: Template) -> Draft:

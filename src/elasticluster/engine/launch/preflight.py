@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from elasticluster.engine.events import Event, Listener, Warned
+from elasticluster.engine.flavors import check_changes, with_flavors
 from elasticluster.engine.hosts.claims import add_host_flavors, assign_hosts, inspect_hosts
 from elasticluster.engine.images.selection import (
     apply_baked_images,
@@ -16,6 +17,7 @@ from elasticluster.engine.images.selection import (
 )
 from elasticluster.engine.launch.create import add_boot_commands, build_requests
 from elasticluster.engine.launch.quotas import QuotaProvider, describe_quota_limits
+from elasticluster.engine.launch.reboot import find_survivors
 from elasticluster.engine.limits.enforce import check_limits
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
@@ -32,17 +34,21 @@ from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair
 def run_preflight(
     operation: Operation, plan: StartPlan, key: KeyPair, max_parallel: int = 0
 ) -> tuple[StartPlan, list[InstanceRequest]]:
-    """Validate a plan. Return the plan with `replaced` and `hosts` filled in, and the create requests."""
+    """Validate a plan. Return it with `replaced`, `reboot` and `hosts` filled in, and the create requests."""
     context = operation.context
     _reject_untagged(operation, plan)
     plan = assign_hosts(operation.cluster, plan, context)
     cluster = operation.cluster.with_nodes(
         *(update_from_instance(operation.node(name), instance) for name, instance in plan.present.items())
     )
+    if plan.flavors:
+        cluster = with_flavors(cluster, plan.flavors)
+        _check_flavors(cluster, context, plan, key)
     if not operation.baking:  # a bake lacks the nodes that a service needs
         context.setup.check(cluster)
         plan = replace(plan, replaced=_check_replacements(operation, plan))
-    limited = check_limits(operation, plan)
+        plan = replace(plan, reboot=find_survivors(operation, plan))
+    limited = with_flavors(check_limits(operation, plan), plan.flavors)
     single = not context.provider.tags_instances  # untagged instances leak if a response is lost
     requests = build_requests(cluster, plan.create, key, max_parallel, single=single)
     requests = identity.check(operation, requests)
@@ -68,6 +74,16 @@ def run_preflight(
         check_frontend(limited, context)
     hosts = inspect_hosts(cluster, requests, context)
     return replace(plan, hosts=hosts), add_host_flavors(requests, hosts)
+
+
+def _check_flavors(cluster: ClusterRecord, context: Context, plan: StartPlan, key: KeyPair) -> None:
+    check_changes(cluster, context.provider, plan)
+    batches = [
+        Batch(spec=node.spec, names=(node.name,)) for node in cluster.nodes if node.name in plan.flavors
+    ]
+    check_memory(build_requests(cluster, batches, key), context)
+    check_storage(cluster, context.provider)
+    check_frontend(cluster, context)
 
 
 def build_trial_requests(

@@ -42,6 +42,7 @@
     files:
       - path: /etc/systemd/system/home.mount
         content: "{{ lookup('ansible.builtin.template', 'home.mount.j2') }}"
+  register: common_home_unit
   when: common_mounts_home
 
 - name: Mount the home directories
@@ -50,7 +51,14 @@
     state: started
     enabled: true
     daemon_reload: true
+  register: common_home_mount
   when: common_mounts_home
+
+- name: Abandon the attempt to mount a former server # noqa: no-handler - later tasks need /home
+  ansible.builtin.systemd_service:
+    name: home.mount
+    state: restarted
+  when: common_home_unit is changed and common_home_mount.status.ActiveState | default("") == "activating"
 
 - name: Mount shared volumes over NFS
   elasticluster_script:

@@ -1,0 +1,204 @@
+"""Give existing instances another flavor, and restore the old one if they cannot start on it.
+
+No intent is stored. The ledger reads each instance's flavor back from the cloud, so the record is right after
+an interruption at any step, and a repeated command finds only what is left to do.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from typing import Protocol, TypeGuard, cast, runtime_checkable
+
+from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.plan import FlavorChange, StartPlan, plan_start
+from elasticluster.engine.ssh_targets import login_node
+from elasticluster.exceptions import CloudProviderError
+from elasticluster.model import (
+    ClusterRecord,
+    Failure,
+    Instance,
+    InstanceState,
+    Layer,
+    NodeRecord,
+    NodeSpec,
+    NodeState,
+)
+
+
+@runtime_checkable
+class FlavorChanger(Protocol):
+    """A provider that can change an instance's flavor. A flavor may be a list of fallbacks."""
+
+    def can_change_flavors(self) -> bool: ...
+
+    def read_flavor(self, instance: Instance, expected: str) -> str:
+        """Return `expected` if it names an instance's flavor, otherwise the flavor; empty if unknown."""
+
+    def check_flavors(self, specs: Mapping[str, NodeSpec]) -> None:
+        """Check that instances, given by ID, can all start with the flavors of these specs."""
+
+    def change_flavor(self, instance_id: str, flavor: str) -> None:
+        """Give an instance a flavor unless it has it, keeping its disks. It may end up running or stopped."""
+
+
+def can_change_flavors(provider: object) -> TypeGuard[FlavorChanger]:
+    return isinstance(provider, FlavorChanger) and provider.can_change_flavors()
+
+
+def with_flavors(cluster: ClusterRecord, changes: Mapping[str, FlavorChange]) -> ClusterRecord:
+    nodes = (_with_flavor(node, changes[node.name].new) for node in cluster.nodes if node.name in changes)
+    return cluster.with_nodes(*nodes) if changes else cluster
+
+
+def adopt_flavors(cluster: ClusterRecord, provider: object, listing: Sequence[Instance]) -> ClusterRecord:
+    """Return the record with the flavors that its instances have on the cloud."""
+    if not can_change_flavors(provider):
+        return cluster
+    present = plan_start(cluster, listing).present
+    changed = [
+        _with_flavor(node, actual)
+        for node in cluster.nodes
+        if node.spec.flavor and node.name in present  # an adopted node may have none
+        if (actual := _read_flavor(provider, present[node.name], node.spec.flavor))
+        if actual != node.spec.flavor
+    ]
+    return cluster.with_nodes(*changed) if changed else cluster
+
+
+def find_changes(
+    cluster: ClusterRecord, provider: object, plan: StartPlan, specs: Mapping[str, NodeSpec]
+) -> dict[str, FlavorChange]:
+    """Return the changes to the flavors in `specs` that a start could make, by node name."""
+    changes = {
+        node.name: FlavorChange(instance=instance.id, old=node.spec.flavor, new=specs[node.kind].flavor)
+        for node in cluster.nodes
+        if node.kind in specs and node.spec.flavor not in ("", specs[node.kind].flavor)
+        if (instance := plan.present.get(node.name))
+    }
+    return select_possible(cluster, provider, plan, changes)
+
+
+def select_possible(
+    cluster: ClusterRecord, provider: object, plan: StartPlan, changes: Mapping[str, FlavorChange]
+) -> dict[str, FlavorChange]:
+    """Leave out the changes that would restart a node that is in use."""
+    if not (changes and can_change_flavors(provider)):
+        return {}
+    possible = {}
+    for name, change in changes.items():
+        node, instance = cluster.node(name), plan.present.get(name)
+        if not (node and instance and instance.id == change.instance):
+            continue
+        if (
+            instance.state is InstanceState.STOPPED
+            or _read_flavor(provider, instance, change.new) == change.new
+        ):
+            possible[name] = replace(change, restarts=False)
+        elif _can_restart(cluster, node, instance):
+            possible[name] = replace(change, restarts=True)
+    return possible
+
+
+def _can_restart(cluster: ClusterRecord, node: NodeRecord, instance: Instance) -> bool:
+    """Return whether an interrupted `resume` has started a node, and this command can do without it."""
+    gateway = login_node(cluster)
+    serves_record = cluster.stored_on and node.name in (cluster.stored_on, gateway and gateway.name)
+    is_interrupted = node.host_keys and node.state in (NodeState.PAUSED, NodeState.CREATING)
+    is_needed = serves_record and instance.state is InstanceState.RUNNING
+    return bool(is_interrupted and not is_needed and instance.market != "spot")
+
+
+def check_changes(cluster: ClusterRecord, provider: object, plan: StartPlan) -> None:
+    """Check a plan's new flavors, which `cluster` has, together with the other instances that it resumes."""
+    nodes = (node for node in cluster.nodes if node.name in plan.flavors or node.name in plan.resume)
+    specs = {plan.present[node.name].id: node.spec for node in nodes if node.spec.flavor}
+    cast("FlavorChanger", provider).check_flavors(specs)
+
+
+def start_on_new_flavor(
+    context: Context, name: str, change: FlavorChange, store: Callable[[str], object] = str
+) -> bool:
+    """Change an instance's flavor and start it. If either fails, restore the old one and return False.
+
+    Args:
+        store: is given each flavor as soon as the instance has it.
+
+    Raises:
+        CloudProviderError: the old flavor could not be restored.
+    """
+    context.tell(Notice(f"Changing the flavor of {name} from {change.old} to {change.new} …"))
+    try:
+        cast("FlavorChanger", context.provider).change_flavor(change.instance, change.new)
+        store(change.new)
+        resume_instance(context, change.instance)
+    except CloudProviderError as error:
+        restore_flavor(context, name, change, error.message)
+        store(change.old)
+        return False
+    return True
+
+
+def restore_flavor(context: Context, name: str, change: FlavorChange, reason: str) -> None:
+    context.tell(Warned(f"Restoring flavor {change.old}, because {name} failed on {change.new}: {reason}"))
+    cast("FlavorChanger", context.provider).change_flavor(change.instance, change.old)
+
+
+def resume_instance(context: Context, instance_id: str) -> None:
+    for error in context.provider.resume_instances([instance_id]).values():
+        raise error
+
+
+def apply_changes(operation: Operation, plan: StartPlan) -> list[str]:
+    """Start nodes on their new flavors, which remain in ``operation.flavors``.
+
+    Return the names of the nodes that have their old flavor again, and have yet to be resumed.
+    """
+    operation.flavors, restored = {}, []
+    for name, change in plan.flavors.items():
+
+        def store(flavor: str, name: str = name) -> None:
+            operation.update([_with_flavor(operation.node(name), flavor)])
+
+        try:
+            if start_on_new_flavor(operation.context, name, change, store):
+                operation.flavors[name] = change
+                operation.update([replace(operation.node(name), state=NodeState.CREATING)])
+            else:
+                restored.append(name)
+        except CloudProviderError as error:  # its price is unknown, so it is not started
+            failure = Failure(layer=Layer.BOOT, message=f"its flavor could not be restored: {error}")
+            operation.update([replace(operation.node(name), state=NodeState.PAUSED, failure=failure)])
+    return restored
+
+
+def restore_failed(operation: Operation) -> list[str]:
+    """Restart the nodes that did not come up on a new flavor with their old one, and return their names."""
+    restarted = []
+    for name, change in operation.flavors.items():
+        failure = operation.node(name).failure
+        if not failure or failure.layer in (Layer.GATEWAY, Layer.PROXY, Layer.HOST_KEY):
+            continue
+        if name == operation.cluster.stored_on:  # the command has its record open, so it did come up
+            continue
+        try:
+            restore_flavor(operation.context, name, change, str(failure))
+            operation.update([_with_flavor(operation.node(name), change.old)])
+            resume_instance(operation.context, change.instance)
+        except CloudProviderError as error:
+            operation.warn(f"Node {name} could not be restarted on flavor {change.old}: {error}")
+        else:
+            restarted.append(name)
+    return restarted
+
+
+def _read_flavor(provider: FlavorChanger, instance: Instance, expected: str) -> str:
+    with contextlib.suppress(CloudProviderError):  # such as an unknown flavor, which the preflight reports
+        return provider.read_flavor(instance, expected)
+    return ""
+
+
+def _with_flavor(node: NodeRecord, flavor: str) -> NodeRecord:
+    return replace(node, spec=replace(node.spec, flavor=flavor))
