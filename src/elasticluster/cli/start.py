@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import format_sizes, print_autoscaler, print_untested_kinds
 from elasticluster.cli.command import Command, say
+from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.exceptions import (
@@ -62,7 +63,7 @@ class Start(Command):
             help="Override the template's node counts.",
         )
         add_start_options(parser)
-        add_yes_option(parser)
+        add_yes_option(parser, "existing hosts or flavors")
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument(
             "--adopt",
@@ -83,6 +84,7 @@ class Start(Command):
         workflow = start.Start.from_template(
             self.creator, params.cluster, self._name, counts=counts, options=build_options(params)
         )
+        confirm_flavor_changes(self, workflow)
         cluster, plan = workflow.cluster, show_planning(self, workflow)
         if params.dry_run:
             record = plan.draft.record
@@ -96,7 +98,7 @@ class Start(Command):
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
             print_untested_kinds(self, cluster.record)
-        return print_verdict(self, report)
+        return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
 
     def _adopt(self) -> None:
         from elasticluster._api.adopt import adopt_orphan

@@ -637,7 +637,9 @@ class Cluster(DictAccessMixin):
         with self._handle.lock(Wait.for_shutdown()):  # an autoscaler may still be adding nodes
             self.pause_nodes([node.name for node in self.get_all_nodes()])
 
-    def resume(self, lifetime: str | float | None = None, *, setup: bool = False) -> None:
+    def resume(
+        self, lifetime: str | float | None = None, *, setup: bool = False, change_flavors: bool = False
+    ) -> None:
         """Start paused instances again and wait for SSH login; their addresses may have changed.
 
         Args:
@@ -645,6 +647,7 @@ class Cluster(DictAccessMixin):
                 expired lifetime is renewed.
             setup: also apply template edits, and configure and verify the nodes, like ``elasticluster
                 resume``. Otherwise, call :meth:`setup` before submitting jobs.
+            change_flavors: start the nodes on the template's flavors, keeping their disks. Implies `setup`.
 
         Raises:
             ClusterNotFound: the cluster has been stopped.
@@ -652,9 +655,9 @@ class Cluster(DictAccessMixin):
             ClusterNotReady: too few nodes are usable, or setup failed.
         """
         self._handle.reload(keep_edits=True)  # otherwise, a destroyed cluster would be created again
-        if setup:
+        if setup or change_flavors:
             self._reread_configuration()
-            Resume(self._handle, lifetime=lifetime).run()
+            Resume(self._handle, lifetime=lifetime).run(change_flavors=change_flavors)
         elif lifetime is None:
             self.start()
         else:

@@ -10,6 +10,7 @@ from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.notifications import install_notifier
 from elasticluster.engine.operation import Context, Operation, require_provider
+from elasticluster.engine.plan import FlavorChange
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.removal.unsaved import refresh_findings
 from elasticluster.engine.storage.checks import get_local_disks
@@ -44,6 +45,7 @@ class StartOptions:
         optional_kinds: node kinds whose minimum node count is not enforced.
         specs: node specifications by kind. They override the stored ones for kinds that have no instances.
         lifetime: starts a new lifetime of this many seconds.
+        flavors: the flavor changes that the user has confirmed, by node name.
     """
 
     configure: bool = True
@@ -54,6 +56,7 @@ class StartOptions:
     optional_kinds: Collection[str] = ()
     specs: Mapping[str, NodeSpec] = field(default_factory=dict)
     lifetime: float | None = None
+    flavors: Mapping[str, FlavorChange] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -137,6 +137,13 @@ def test_worker_drained_for_newly_added_gpus_is_resumed(slurm):
     assert told(slurm.path) == ["reconfigure", RESUME.format("compute001")]
 
 
+def test_worker_drained_for_a_smaller_flavor_is_resumed_once_its_size_is_valid(slurm):
+    reason = "Low RealMemory (reported:3900 < 100.00% of configured:7800)"
+    slurm.set_workers(f"compute001 drained {reason}", "compute002 drained Lowering the rack")
+    assert slurm.query(*TELL)["changed"]
+    assert told(slurm.path) == [RESUME.format("compute001")]
+
+
 def test_only_jobs_that_died_in_a_reboot_are_requeued(slurm):
     """Job 2 has processes, job 3 started after the boot, and the node of job 4 was not examined."""
     slurm.set_jobs(

@@ -61,6 +61,7 @@ def plan_builders(cluster: ClusterRecord, context: Context, recipes: Sequence[Re
     specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
     # A running cluster may hold the ports that its nodes publish.
     specs = [replace(s, extra={k: v for k, v in s.extra.items() if k != "open_ports"}) for s in specs]
+    specs = [*map(_without_fixed_ip, specs)]
     nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
     kinds = tuple(spec.kind for spec in specs)
     record = replace(
@@ -113,6 +114,14 @@ def _ensure_gateway(cluster: ClusterRecord, specs: list[NodeSpec]) -> list[NodeS
     if _requests_public_ip(gateway):  # a running cluster may hold its fixed `floating_ip`
         extra["request_floating_ip"] = True
     return [replace(specs[0], security_group=gateway.security_group, extra=extra), *specs[1:]]
+
+
+def _without_fixed_ip(spec: NodeSpec) -> NodeSpec:
+    """Give a build node an address of its own, since a running cluster may hold the ``floating_ip``."""
+    extra = {key: value for key, value in spec.extra.items() if key != "floating_ip"}
+    return (
+        replace(spec, extra={**extra, "request_floating_ip": True}) if spec.extra.get("floating_ip") else spec
+    )
 
 
 def _requests_public_ip(spec: NodeSpec) -> bool:

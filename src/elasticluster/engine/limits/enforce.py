@@ -13,6 +13,7 @@ from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
+from elasticluster.engine.flavors import with_flavors
 from elasticluster.engine.hosts.claims import NO_POWER_CONTROL
 from elasticluster.engine.limits import checks, timers
 from elasticluster.engine.limits.deadlines import (
@@ -223,7 +224,7 @@ def _is_metered(operation: Operation) -> bool:
 
 
 def _apply_specs(cluster: ClusterRecord, plan: StartPlan) -> ClusterRecord:
-    return cluster.with_nodes(
+    return with_flavors(cluster, plan.flavors).with_nodes(
         *(NodeRecord(name=name, spec=batch.spec) for batch in plan.create for name in batch.names)
     )
 

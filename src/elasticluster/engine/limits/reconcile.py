@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from elasticluster.engine.flavors import adopt_flavors
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, list_deadlines
 from elasticluster.engine.limits.ledger import (
     as_incomplete,
@@ -46,6 +47,7 @@ def reconcile(
     sightings = Sightings(context.log.read_file(FILE))
     if listing is None:
         return assume_running(cluster, sightings, context.wall_time())
+    cluster = adopt_flavors(cluster, context.provider, listing)  # an instance is priced by its flavor
     reconciler = _Reconciler(cluster, context, listing, sightings, powered_off)
     sightings.keep({*(item.id for item in listing), *(node.instance_id for node in cluster.nodes)})
     cluster = reconciler.update(cluster)

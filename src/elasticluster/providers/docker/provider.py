@@ -45,6 +45,7 @@ from elasticluster.providers.docker import baked_images, checks, images, labels,
 from elasticluster.providers.docker.client import CONFLICT, Engine, call_ignoring_not_found
 from elasticluster.providers.docker.files import os_release, read_file
 from elasticluster.providers.docker.flavors import Flavor, custom_flavors, parse_flavor
+from elasticluster.providers.docker.resize import ContainerLimits
 from elasticluster.providers.docker.volumes import DockerVolumes
 
 if TYPE_CHECKING:
@@ -108,6 +109,7 @@ class DockerProvider(CommonCloudProvider):
         self._engine = Engine(docker_host)
         super().__init__(self._engine, docker_host=docker_host, flavors=entries, **config)
         self._custom_flavors = custom_flavors(entries)
+        self._flavor_changes = ContainerLimits(self._engine, self._custom_flavors)
         self._images = baked_images.DockerImages(self._engine)
         self._volumes: DockerVolumes = DockerVolumes(self._engine, self._machines)
         self._mounts: dict[str, dict[str, str]] = {}  # cluster UUID -> mount point -> volume

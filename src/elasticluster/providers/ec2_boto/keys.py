@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from elasticluster._settings.keys import Key
+from elasticluster.providers.common.fixed_ips import FLOATING_IP
 from elasticluster.providers.common.keys import (
     CLOSE_TOGETHER,
     NETWORK_IDS,
@@ -141,4 +142,5 @@ NODE_KEYS: tuple[Key, ...] = (
         default=None,
         help="overrides the setting in [cloud/NAME]; `no` also disables automatic public addresses",
     ),
+    replace(FLOATING_IP, help="existing Elastic IP address for a kind with a single node; never released"),
 )

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from elasticluster._settings.keys import Key
+from elasticluster.providers.common.fixed_ips import FLOATING_IP
 from elasticluster.providers.common.keys import (
     CLOSE_TOGETHER,
     REQUEST_FLOATING_IP,
@@ -93,6 +94,7 @@ CLOUD_KEYS: tuple[Key, ...] = (
 NODE_KEYS: tuple[Key, ...] = (
     Key("subnetwork", "str", help="subnet name or path; required for custom-mode networks"),
     as_node_key(_ADDRESS),
+    replace(FLOATING_IP, help="reserved external IP address for a kind with a single node; never released"),
     Key("boot_disk_size", "int", minimum=10, help="boot disk size in GB; defaults to the image size"),
     Key(
         "boot_disk_type", "str", help="boot disk type, such as pd-balanced; the default depends on the flavor"

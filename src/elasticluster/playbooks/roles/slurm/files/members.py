@@ -122,6 +122,22 @@ def recover_workers(boots: str) -> bool:
     return resumed or bool(dead)
 
 
+def resume_smaller_workers() -> bool:
+    """Resume the workers that Slurm drained because they booted on a smaller flavor than it had for them.
+
+    Each is in the state ``inval``, and so is left alone, until it registers with the configured resources.
+    """
+
+    def is_smaller(worker: Worker) -> bool:
+        return worker.reason.startswith(("Low RealMemory", "Low socket", "Low CPUs", "Low TmpDisk"))
+
+    def list_states() -> list[str]:
+        return [worker.state for worker in query_workers().values() if is_smaller(worker)]
+
+    states = poll(list_states, 20, until=lambda states: "inval" not in states, delay=1)
+    return bool(states) and resume_nodes(lambda _, worker: is_smaller(worker))
+
+
 def restart(conf: str) -> None:
     with contextlib.ExitStack() as stack:
         try:
@@ -158,6 +174,7 @@ def tell(state: str, conf: str, *joining: str) -> None:
     changes = [
         reconfigure(Path(state), Path(conf)),
         recover_workers(read_input()),
+        resume_smaller_workers(),
         resume_nodes(may_resume),
     ]
     lost = requeue_lost_jobs()
