@@ -35,6 +35,20 @@ def test_roles_use_only_builtin_modules(role: Path) -> None:
     assert [name for name in modules if not name.startswith("ansible.builtin.")] == []
 
 
+def test_merges_override_no_keys() -> None:
+    """Ansible warns about such a key as a duplicate, or fails if the user has made duplicates an error."""
+    for path in PLAYBOOKS.rglob("*.yml"):
+        text = path.read_text(encoding="utf-8")
+        nodes = [yaml.compose(text)] if "<<:" in text else []
+        while nodes:
+            if isinstance(node := nodes.pop(), yaml.MappingNode):
+                yaml.SafeLoader("").flatten_mapping(node)
+                assert len({key.value for key, _ in node.value}) == len(node.value), path
+                nodes += [value for _, value in node.value]
+            elif isinstance(node, yaml.SequenceNode):
+                nodes += node.value
+
+
 @pytest.mark.parametrize("playbook", sorted(PLAYBOOKS.glob("*.yml")), ids=lambda path: path.name)
 def test_every_play_has_a_task_timeout(playbook: Path) -> None:
     plays = [play for play in load(playbook) if "ansible.builtin.import_playbook" not in play]
