@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import socket
 import sys
 from pathlib import Path
@@ -14,6 +15,7 @@ from tests.support.mac.tools import install_ioreg
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import ConfirmationRefused, UsageError
 from elasticluster.repository import JsonRepository
+from elasticluster.repository._owner import _warn_once
 
 pytestmark = pytest.mark.requires("linux")  # a Mac always has a machine ID
 
@@ -145,6 +147,29 @@ def test_deleting_the_named_file_ends_the_warning_on_a_copy(repository, move_to,
     caplog.clear()
     assert JsonRepository(repository.place).owner == owner != former
     assert not caplog.text
+
+
+def test_warning_about_copied_records_says_how_it_ends(world, move_to, monkeypatch, caplog):
+    move_to("one")
+    world.ok("start a")
+    move_to("two", SECOND)
+    monkeypatch.setattr("elasticluster._util.host.is_macos", lambda: True)
+    next(world.storage().glob(".owner-*")).unlink()
+    world.ok("start b")
+    assert "ends when you start a new cluster" in caplog.text
+    caplog.clear()
+    _warn_once.cache_clear()
+    world.ok("volumes")
+    assert not caplog.text
+
+
+def test_rejected_adoption_suggests_no_owner_that_never_existed(world, move_to):
+    move_to("one", FIRST)
+    former = world.owner("laptop")
+    move_to("two", SECOND)
+    result = world.run(f"adopt --yes --owner {former}")
+    assert result.code == UsageError.exit_code
+    assert re.findall(r"@\S+/[0-9a-f]{8}", result.output) == [former[former.index("@") :]]
 
 
 @pytest.mark.parametrize(

@@ -70,8 +70,8 @@ class Ownership:
             raise UsageError(f"The repository in {self._place} has no directory in which to store an owner.")
         if not self._is_valid(owner):
             raise UsageError(
-                f"'{printable(owner)}' is not a former owner of {self._place} on this computer; "
-                f"expected USER@HOST/{self._unbound_hash}.",
+                f"'{printable(owner)}' is not a former owner of {self._place} on this computer. "
+                "An owner cannot move to another computer or storage directory.",
                 hint=f"To take over a single cluster or volume instead: {CommandLine('adopt', 'NAME')}, "
                 f"or {CommandLine('volumes', '--adopt', 'NAME')}",
             )
@@ -97,8 +97,10 @@ class Ownership:
             "volumes, images and orphaned clusters do not count as yours.\n"
             f"If it is this computer, adopt them: {CommandLine('adopt', '--owner', unbound)}"
         )
-        path = self._locate(self._unbound_hash)
-        return f"{text}\nOtherwise, delete {path}" if path and path.exists() else text
+        if not (path := self._locate(self._unbound_hash)):
+            return text
+        remedy = f"delete {path}" if path.exists() else "this warning ends when you start a new cluster."
+        return f"{text}\nOtherwise, {remedy}"
 
     def _is_named_after_host(self, owner: str) -> bool:
         return owner.endswith(f"@{self._host_name}/{self._unbound_hash}")
