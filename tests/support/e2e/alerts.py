@@ -48,7 +48,8 @@ def ntfy_topic(address, folder):
         subprocess.run(["micromamba", "create", "-qy", prefix, "-c", "conda-forge", "ntfy=2"], check=True)
     with socket.create_server((address, 0)) as probe:
         listen = f"{address}:{probe.getsockname()[1]}"
-    with _running([program, "serve", f"--listen-http={listen}"], folder / "ntfy.log"):
+    polling = "--visitor-request-limit-burst=10000"  # by default, the 61st request is rejected
+    with _running([program, "serve", f"--listen-http={listen}", polling], folder / "ntfy.log"):
         url = f"http://{listen}/secret-topic-7f3a9c41"
         wait_for(lambda: read_topic(url) is not None, 60)
         yield url
