@@ -160,6 +160,19 @@ def test_failing_launches_are_sent_once_with_their_cause(world, sent, monkeypatc
     assert TOKEN not in json.dumps(sent)
 
 
+def test_giving_up_on_the_floor_is_sent_although_no_job_waits(world, sent):
+    cluster = Elastic(world, notify_url=URL, compute_nodes=1)
+    for _ in range(12):
+        for instance in cluster.instances:
+            MemoryProvider.service.set_state(instance, InstanceState.TERMINATED)
+        world.advance(300)
+        cluster.run_rounds()
+    assert [payload["event"] for payload in sent] == ["scaling_failed"]
+    world.ok("start a")
+    cluster.run_rounds()
+    assert [payload["event"] for payload in sent] == ["scaling_failed", "scaling_recovered"]
+
+
 def test_hanging_receiver_does_not_hold_up_scaling(world):
     with webhook() as receiver:
         receiver.statuses.append(HANG)

@@ -98,7 +98,7 @@ def _describe_retries(plan: ScalePlan, now: float) -> str:
     return "; ".join(
         f"adding {kind} nodes failed: {history.error}"
         for kind, history in plan.history.items()
-        if history.retries >= MAX_ATTEMPTS and history.is_backing_off(now)
+        if history.failed >= MAX_ATTEMPTS or (history.retries >= MAX_ATTEMPTS and history.is_backing_off(now))
     )
 
 
