@@ -53,7 +53,9 @@ def test_prices_and_budget_follow_the_new_flavor(site, keys):
     world = pause_and_edit(site, budget=60, **keys)
     instances = {*site.cloud.machines}
     assert "frontend001 would get flavor large" in world.ok("start a --yes --dry-run")
-    assert "the budget lasts 10h" in world.ok("resume a --yes")
+    output = world.ok("resume a --yes")
+    assert "the budget lasts 10h" in output
+    assert output.count("Changing the flavor of frontend001") == 1
     assert ({*site.cloud.machines}, read_flavors(site)) == (instances, ["large", "large"])
     site.pass_time(2 * HOUR)
     assert json.loads(world.ok("usage a --json"))[0]["cost"] == pytest.approx(12, abs=0.1)
@@ -65,7 +67,9 @@ def test_flavor_is_not_applied_without_confirmation_and_the_hint_applies_it(site
     output = world.ok("resume a")
     assert "Not applied:\n  flavor of frontend001, compute001: small -> large" in output
     assert read_flavors(site) == ["small", "small"]
-    assert "elasticluster pause a && elasticluster resume a --yes" in world.ok("start a --yes")
+    hint = "elasticluster pause a && elasticluster resume a --yes"
+    assert hint in output
+    assert hint in world.ok("start a --yes")
     assert read_flavors(site) == ["small", "small"], "a running node is never restarted"
     world.ok("pause a --yes")
     world.ok("resume a --yes")

@@ -158,6 +158,8 @@ def apply_changes(operation: Operation, plan: StartPlan) -> list[str]:
     """
     operation.flavors, restored = {}, []
     for name, change in plan.flavors.items():
+        if name == operation.cluster.stored_on:  # it was changed and started in order to read its record
+            continue
 
         def store(flavor: str, name: str = name) -> None:
             operation.update([_with_flavor(operation.node(name), flavor)])
@@ -180,8 +182,6 @@ def restore_failed(operation: Operation) -> list[str]:
     for name, change in operation.flavors.items():
         failure = operation.node(name).failure
         if not failure or failure.layer in (Layer.GATEWAY, Layer.PROXY, Layer.HOST_KEY):
-            continue
-        if name == operation.cluster.stored_on:  # the command has its record open, so it did come up
             continue
         try:
             restore_flavor(operation.context, name, change, str(failure))

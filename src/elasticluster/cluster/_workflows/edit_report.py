@@ -45,8 +45,8 @@ class EditReport:
         for line in map(str.strip, self.describe_flavors()):
             if change_flavors:
                 self.applied.append(line)
-            else:
-                self._skip(line, Remedy("To apply, keeping the disks", ((*self._bring_up, "--yes"),)))
+            else:  # this command will start the nodes, so they have to be paused again
+                self._skip(line, self._suggest_pause())
         setup = ("resume" if record.paused else "setup", record.name)
         for line in self._needs_setup.values():
             if full_setup and not (record.paused and scope is Scope.SETUP):
@@ -135,6 +135,10 @@ class EditReport:
         permanent = (node for node in record.nodes if node.kind not in record.elastic)
         return can_change_flavors(provider) and all(node.market != "spot" for node in permanent)
 
+    def _suggest_pause(self) -> Remedy:
+        restart = ("pause", self._record.name), ("resume", self._record.name, "--yes")
+        return Remedy("To apply, ending running jobs but keeping the disks", restart)
+
     def _suggest_resize(self, arguments: Sequence[str]) -> Remedy:
         kind = arguments[-1].partition(":")[2]
         if any(edit.made_of == kind and edit.fate is Disposition.KEPT for edit in self._edits.differences):
@@ -155,8 +159,7 @@ class EditReport:
             counts = (*(("--add", f"{wanted}:{kind}") if wanted else ()), "--remove", f"{len(names)}:{kind}")
             return Remedy(replacing, (("resize", "-t", record.template, *counts, record.name),))
         if is_flavor and self._can_pause_for_flavors():
-            restart = ("pause", record.name), ("resume", record.name, "--yes")
-            return Remedy("To apply, ending running jobs but keeping the disks", restart)
+            return self._suggest_pause()
         recreate = ("stop", record.name), ("start", record.template, "-n", record.name)
         if record.uses_existing_hosts:
             return Remedy("To apply, ending all jobs", recreate)
