@@ -8,6 +8,7 @@ import shutil
 import pytest
 
 from elasticluster.playbooks.roles.common.files import guests
+from elasticluster.playbooks.software.roles.jupyterhub.files import passwords
 from elasticluster.setup.guests import convert_guests
 
 JOSE, JOSE_2 = "José García", "Jose Garcia"
@@ -28,7 +29,7 @@ def assign(home, monkeypatch, capsys):
         request |= {"guests": convert_guests(value), "is_enabled": True, **options}
         monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(request)))
         guests.main("assign", cluster)
-        capsys.readouterr()
+        apply.output = capsys.readouterr().out
         return guests.list_accounts(cluster)["current"]
 
     return apply
@@ -70,6 +71,20 @@ def test_removed_guests_name_and_uid_go_to_nobody_else(assign):
 )
 def test_corrected_entry_keeps_its_account(assign, before, after):
     assert assign(before) == assign(after)
+
+
+def test_changed_address_is_reported_and_the_advice_restores_the_account(assign):
+    before = assign(["Ada Lovelace,al@old.example"])
+    assert [*assign(["Ada Lovelace,ada@new.example"])] == ["ada"]
+    assert "enter al in a `Username` column" in assign.output
+    assert assign(["Name,Email,Username", "Ada Lovelace,ada@new.example,al"]) == before
+    assert assign(["Ada Lovelace,ada@new.example"]) == before
+
+
+def test_user_name_does_not_take_the_account_of_a_listed_namesake(assign):
+    accounts = assign(["Wei Li,wei@a.example", "Wei Li,b@a.example"])
+    assert assign(["Name,Email,Username", "Wei Li,wei@a.example,", "Wei Li,b@a.example,wei"]) == accounts
+    assert guests.load(guests.PEOPLE)["wei"]["email"] == "wei@a.example"
 
 
 def test_entry_that_fits_two_accounts_is_rejected_until_it_names_one(assign):
@@ -117,3 +132,17 @@ def test_other_nodes_can_read_the_uids_but_not_the_people(assign, home):
     assert "Lovelace" not in public[0].read_text()
     with pytest.raises(SystemExit, match="must share /home"):
         guests.main("list", "another cluster")
+
+
+def test_hub_lists_passwords_where_nfs_denies_root_the_people(home, monkeypatch, capsys):
+    def deny(name):
+        raise PermissionError(name)
+
+    (home / "passwords").mkdir()
+    (home / "passwords/ada").write_text("secret\n")
+    monkeypatch.setattr(passwords, "PASSWORDS", home / "passwords")
+    monkeypatch.setattr(passwords, "load", deny)
+    passwords.main("list")
+    assert json.loads(capsys.readouterr().out)["users"] == [
+        {"user": "ada", "password": "secret", "name": "", "email": ""}
+    ]

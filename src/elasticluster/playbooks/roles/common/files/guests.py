@@ -89,10 +89,27 @@ def agree(person: Entry, entry: Entry) -> bool:
     return all(person[key] == entry[key] for key in IDENTIFIERS if key in person and key in entry)
 
 
-def list_tests(entries: dict[str, Entry]) -> Iterator[Callable[[Entry, str], bool]]:
+def share_identifier(person: Entry, entry: Entry) -> bool:
+    return any(key in person and person[key] == entry.get(key) for key in IDENTIFIERS)
+
+
+def list_tests(people: list[Entry], entries: dict[str, Entry]) -> Iterator[Callable[[Entry, str], bool]]:
     """Yield the ways to recognize a person's account, with the most reliable first."""
-    for key in IDENTIFIERS:
-        yield lambda person, name, key=key: key in person and person[key] == entries[name].get(key)  # type: ignore[misc]
+
+    def has_same(key: str) -> Callable[[Entry, str], bool]:
+        return lambda person, name: key in person and person[key] == entries[name].get(key)
+
+    yield has_same("login")
+    # Someone who got a second account after a change of address can ask for the first, if nobody else has it.
+    yield (
+        lambda person, name: (
+            person.get("login") == name
+            and person["words"] == simplify(entries[name].get("name", ""))
+            and any(share_identifier(person, entry) for entry in entries.values())
+            and not any(share_identifier(other, entries[name]) for other in people)
+        )
+    )
+    yield from map(has_same, ("email", "id"))
     yield (
         lambda person, name: (
             person.get("login") == name and (entries[name]["active"] or agree(person, entries[name]))
@@ -120,7 +137,7 @@ def match(people: list[Entry], entries: dict[str, Entry]) -> tuple[dict[str, Ent
     """Return the people who have an account by its name, and the others."""
     known: dict[str, Entry] = {}
     left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
-    for is_same in list_tests(entries):
+    for is_same in list_tests(people, entries):
         free = [name for name in entries if name not in known]
         found = [(person, [name for name in free if is_same(person, name)]) for person in left]
         for person, names in found:
@@ -209,6 +226,11 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     others.update(dict.fromkeys(request["groups"]))
     gids = [int(group["gid"]) for group in request["groups"].values()]
     added = dict(add(new, Allocator(entries, others, gids)))
+    leaving = {
+        simplify(entry.get("name", "")): name
+        for name, entry in entries.items()
+        if entry["active"] and name not in known
+    }
     for entry in entries.values():
         entry["active"] = False
     for name, person in {**known, **added}.items():
@@ -226,8 +248,14 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
         for name, person in added.items()
         if name != person["user"]
     ]
+    warnings = [
+        f"{person['name']} has the new account {name}, because their details differ from those of {old}. "
+        f"If this is the same person, enter {old} in a `Username` column, and run `setup` again."
+        for name, person in added.items()
+        if (old := leaving.get(person["words"]))
+    ]
     changed |= make_private(request["login"])
-    return {"changed": changed, "elasticluster_summary": {"notices": notices}}
+    return {"changed": changed, "elasticluster_summary": {"notices": notices, "warnings": warnings}}
 
 
 def main(verb: str, cluster: str) -> None:

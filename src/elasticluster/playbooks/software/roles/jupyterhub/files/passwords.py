@@ -74,7 +74,10 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
 
 
 def print_passwords() -> None:
-    people = load(PEOPLE) or {}
+    try:
+        people = load(PEOPLE) or {}
+    except PermissionError:  # another node serves /home, and NFS denies root's privileges
+        people = {}
     users = [
         {
             "user": user,
