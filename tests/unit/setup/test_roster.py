@@ -45,6 +45,11 @@ Student,ID,SIS User ID,SIS Login ID,Section,Quiz 1 (101)
 "Turing, Alan",2,S1234568,alan@example.org,Physics 101 Lab,8
 "Student, Test",3,,6b1f0c9d2e,Physics 101,
 """
+BRIGHTSPACE = """\
+OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator
+#1234567,#ada,Lovelace,Ada,#
+,#alan,Turing,Alan,#
+"""
 FORM = """\
 Timestamp,Email Address,What is your name?,"Anything
 else?"
@@ -84,7 +89,10 @@ def test_encoding_separator_title_header_and_empty_rows_do_not_change_the_accoun
     [
         MOODLE,
         CANVAS,
+        BRIGHTSPACE,
         FORM,
+        "#\tName\tGroup\n1\tAda\tRed\n2\tAlan\tBlue",
+        "Name,Username\nAda,n/a\nAlan,n/a",
         "ada\nalan\n",
         "# Monday\n1. Ada\n2. Alan",
         "sep=|\nName|Mail\nA|ada@example.org\nB|alan@example.org",
@@ -101,6 +109,14 @@ def test_encoding_separator_title_header_and_empty_rows_do_not_change_the_accoun
 )
 def test_export_yields_only_its_people(text):
     assert list_users(text) == ["ada", "alan"]
+
+
+def test_heading_of_a_list_of_ids_gets_no_account():
+    assert list_users("Student ID\n1234567\n1234568") == ["u1234567", "u1234568"]
+
+
+def test_name_that_contains_a_title_word_gets_an_account():
+    assert list_users("Grundkurs Physik\nKursat Kaya\nAda\nAlan") == ["ada", "alan", "kursat-kaya"]
 
 
 def test_name_without_latin_letters_gets_the_same_valid_account_in_any_order():
@@ -120,6 +136,7 @@ def test_namesakes_are_kept_if_an_identifier_tells_them_apart():
         ("Wei Li\nAda Lovelace\nwei li", 3, "also on line 1"),
         ("Ada Lovelace\nName\nAlan Turing", 1, "above the header"),
         ("Physics 101\nAda Lovelace\nAlan Turing", 1, "skipped"),
+        ("Vor- und Nachname,E-Mail\nAda,ada@example.org\nAlan Turing,", 3, "skipped 'Alan Turing'"),
         ("Quantum Mechanics\n\nAda Lovelace\nAlan Turing", 1, "if it is a title"),
     ],
 )

@@ -65,4 +65,4 @@ def read_header(cells: Sequence[str]) -> dict[int, str]:
     evident = (
         at for at, role in roles.items() if role != "id" and not (at and _ROLE_RE.fullmatch(words[at]))
     )
-    return roles if len(roles) > 1 or [*evident] else {}
+    return roles if len(roles) > 1 or [*evident] or sum(map(bool, cells)) == 1 else {}

@@ -18,10 +18,11 @@ _IDENTIFIERS = {"email": "e-mail address", "login": "user name", "id": "ID"}
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
 _CANVAS_ROWS = ("Points Possible", "Student, Test", "Test Student")
 _LIST_MARK_RE = re.compile(r"^(\d+[.)]|[-*•])\s+")
+_NO_LOGIN_RE = re.compile(r".*@.*|\W*|n/a|tbd", re.IGNORECASE)  # an address, or a placeholder
 _TITLE_RE = re.compile(
     r""": | \d\d | ^\d | (?-i:\s(to|of|and|for|in|und|für)\s)
     | \b(roster|class(list)?|course|cours|curso|students|participants|attendees|workshop|seminar|tutorial
-        |lecture|semester|school|training|total|intro\w*|\w*kurs\w*|teilnehme\w+|\w*liste)\b""",
+        |lecture|semester|school|training|total|intro\w*|\w*kurse?|\w*teilnehme\w+|\w*liste)\b""",
     re.VERBOSE | re.IGNORECASE,
 )
 
@@ -60,6 +61,12 @@ def parse_roster(text: str) -> Roster:
         rows = [row for row in rows if row.line > header.line and row.cells != header.cells]
     if roles and len(header.filled) > 1:
         people = [_read_columns(row, roles, len(header.cells)) for row in rows]
+        if {"name", "given", "family"}.isdisjoint(roles.values()):
+            roster.warnings.extend(
+                (row.line, f"skipped {quote(row.filled[0])}; if it is a person, call that column `Name`")
+                for row, person in zip(rows, people, strict=True)
+                if not person
+            )
     else:  # a spreadsheet does not quote the commas in a single column, unless they are its separator
         people = [_read_cells(row, is_one_column=bool(roles)) for row in rows]
     pairs = [(row, person) for row, person in zip(rows, people, strict=True) if person]
@@ -117,7 +124,7 @@ def _read_columns(row: Row, roles: Mapping[int, str], width: int) -> Person | No
         " ".join(cell for role, cell in cells if role in parts and cell == values[role]),
         name=_remove_addresses(name),
         email=email,
-        login="" if "@" in values.get("login", "") else values.get("login", ""),
+        login="" if _NO_LOGIN_RE.fullmatch(values.get("login", "")) else values["login"],
         number=next((cell for role, cell in cells if role == "id" and ID_RE.fullmatch(cell)), ""),
     )
 

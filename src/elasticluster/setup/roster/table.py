@@ -12,6 +12,7 @@ _SEPARATORS = "\t;|,"  # commas come last, because they also occur in "Lovelace,
 _WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
 _SAVE_AS = 'save it as "CSV UTF-8"'
 _OTHER_CODE_PAGE_RE = re.compile(rb"[\x80-\xff]{4}")  # no Western European name has such a run
+_COMMENT_RE = re.compile(r"(?!.*[\t;,]#$)# *[^\s,;|]")  # Brightspace begins IDs, and ends rows, with "#"
 _INVISIBLE_RE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 
 
@@ -63,7 +64,7 @@ def split_rows(text: str) -> list[Row]:
     """Split a table at the separator that most of its rows have. Lines that begin with ``#`` are comments."""
     lines = re.split(r"\r\n|\r|\n", _INVISIBLE_RE.sub("", text))
     declared = re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)  # Excel's convention
-    lines = ["" if re.match(r"#\s*[^\s,;|]", line) else line for line in lines]
+    lines = ["" if _COMMENT_RE.match(line) else line for line in lines]
     if declared:
         return _split(["", *lines[1:]], declared[1])
     present = [separator for separator in _SEPARATORS if any(separator in line for line in lines)]
@@ -96,4 +97,4 @@ def _spans_rows(cell: str, separator: str) -> bool:
 def _clean(cell: str) -> str:
     text = " ".join(unicodedata.normalize("NFC", cell).split())
     protected = re.fullmatch(r'="(.*)"', text)  # how exports keep a spreadsheet from converting a value
-    return protected[1] if protected else text.removeprefix("'")
+    return protected[1] if protected else text.removeprefix("'").removeprefix("#")
