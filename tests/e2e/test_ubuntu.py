@@ -1,5 +1,6 @@
 """A container with Ubuntu 26.04's sudo-rs, Rust coreutils and Python, and a busy first boot."""
 
+import inspect
 import os
 
 import pytest
@@ -7,6 +8,8 @@ from tests.clouds.virtual.ubuntu import ubuntu_image
 from tests.lifecycle.cluster import ClusterUnderTest
 from tests.support.e2e import ubuntu
 from tests.support.e2e.apt_repository import package
+
+from elasticluster.playbooks import nodelib
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
@@ -53,6 +56,12 @@ def test_first_setup_waits_for_unattended_upgrades_and_updates_stale_lists(clust
 
 def test_administrator_can_use_sudo_in_a_job(cluster):
     assert cluster.ssh("sudo -u alice -i srun sudo -n id -u") == "0\n"
+
+
+def test_command_that_times_out_can_handle_sigint(cluster):
+    script = "trap 'sleep 1; echo cleaned; exit' INT; while :; do sleep 0.1; done"
+    call = f"print(run('sh', '-c', {script!r}, timeout=2, signal='INT', group=False).stdout)"
+    assert cluster.ssh("python3", stdin=inspect.getsource(nodelib) + call).strip() == "cleaned"
 
 
 def test_log_bundle_has_no_sudo_commands(cluster):

@@ -45,12 +45,16 @@ class LostJob(NamedTuple):
         return f"job {self.id} is listed as running, but {self.node} has no process for it"
 
 
-def run(*command: str, timeout: float = 10, stdin: str = "", signal: str = "TERM") -> Result:
+def run(
+    *command: str, timeout: float = 10, stdin: str = "", signal: str = "TERM", group: bool = True
+) -> Result:
     """Run a command and return its result, without raising an exception if it fails.
 
-    If the command is still running after `timeout` seconds, it is sent `signal`.
+    If the command is still running after `timeout` seconds, it is sent `signal`, as are its children if
+    `group` is set. Rust coreutils kill a group at once instead of letting it handle SIGINT.
     """
-    argv = ["timeout", f"--signal={signal}", "--kill-after=5", str(max(timeout, 0.1)), *command]
+    options = [f"--signal={signal}", "--kill-after=5", *([] if group else ["--foreground"])]
+    argv = ["timeout", *options, str(max(timeout, 0.1)), *command]
     deadline = time.monotonic() + timeout
     done = subprocess.run(argv, input=stdin, capture_output=True, errors="replace", check=False)
     status = done.returncode

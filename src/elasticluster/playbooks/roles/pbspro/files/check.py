@@ -71,7 +71,7 @@ def run_test_job(worker: str, marker: str, deadline: float) -> str:
         if attempts and time.monotonic() > deadline:
             return "test job timed out"
         timeout = min(10 * 2 ** len(attempts), max(10, deadline - time.monotonic()))
-        result = run(*job, marker, timeout=timeout, signal="INT")  # SIGINT makes qsub delete its job
+        result = run(*job, marker, timeout=timeout, signal="INT", group=False)  # qsub then deletes its job
         if result.returncode == 1 and result.error.split(".")[0].isdigit():  # qsub printed only the job ID
             return "test job cannot see the submit host's home directory"
         if not result.timed_out:
