@@ -28,6 +28,10 @@ NETWORK = "10.77.0"
 FIRST = 11  # last octet of the first VM's address
 GROUP = "230.0.0.77"
 SERVICE = "10.0.2.100:80"  # where a VM finds its `service_port`
+FOR_EMULATION = (  # with `norandmaps`, QEMU reuses the code that it has translated for earlier processes
+    "mitigations=off norandmaps init_on_alloc=0 cryptomgr.notests nowatchdog systemd.service_watchdogs=no "
+    "systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900"
+)
 
 
 class VirtualMachines(AbstractCloudProvider):
@@ -216,7 +220,7 @@ class VirtualMachines(AbstractCloudProvider):
             *("-accel", "tcg,thread=multi,tb-size=256", "-cpu", "Nehalem"),  # newer CPUs emulate more slowly
             *("-smp", machine["cpus"], "-m", machine["memory"]),
             *("-kernel", f"{machine['image']}/kernel", "-initrd", f"{machine['image']}/initrd"),
-            *("-append", "root=/dev/vda ro console=ttyS0 quiet mitigations=off"),
+            *("-append", f"root=/dev/vda ro console=ttyS0 quiet {FOR_EMULATION}"),
             *("-drive", f"file={home}/disk,if=virtio,cache=unsafe"),
             *("-drive", f"file={home}/seed,format=raw,if=virtio,readonly=on"),
             *("-netdev", f"user,id=nat,restrict=on,{forwards}"),

@@ -29,22 +29,23 @@ RUN printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d && chmod 0755 /usr/sbi
     && systemctl -q disable munge slurmctld slurmd && apt-get clean \
     && rm /usr/sbin/policy-rc.d /etc/apt/sources.list.d/others.list /etc/munge/munge.key
 """
-_DISGUISE = Path(__file__).with_name("ubuntu.sh")
 
 
 def ubuntu_image(client: APIClient) -> str:
     """Return the container image, which has everything but AppArmor."""
-    return _build(client, f"FROM {_install(client)}\n{_format_disguise()}")
+    return _build(client, f"FROM {_install(client)}\n{_format_step('ubuntu.sh')}")
 
 
 def ubuntu_disk(client: APIClient) -> Path:
     """Return a cached directory with ``disk``, ``kernel`` and ``initrd``."""
-    recipe = build_recipe(_install(client), "forky", SLURM) + _format_disguise()
+    recipe = build_recipe(_install(client), "forky", SLURM)
+    recipe += _format_step("quick-boot.sh") + _format_step("ubuntu.sh")
     return build_disk(client, "ubuntu", recipe, _write_disk)
 
 
-def _format_disguise() -> str:
-    script = base64.b64encode(_DISGUISE.read_bytes()).decode()
+def _format_step(name: str) -> str:
+    """Embed a script in the Dockerfile, whose text identifies the cached image."""
+    script = base64.b64encode(Path(__file__).with_name(name).read_bytes()).decode()
     return f'RUN sh -c "$(echo {script} | base64 -d)"\n'
 
 
