@@ -135,13 +135,15 @@ def test_other_nodes_can_read_the_uids_but_not_the_people(assign, home):
 
 
 def test_hub_lists_passwords_where_nfs_denies_root_the_people(home, monkeypatch, capsys):
-    def deny(name):
-        raise PermissionError(name)
+    def deny(path, scandir=os.scandir):
+        if path == home / guests.DIRECTORY:
+            raise PermissionError(path)
+        return scandir(path)
 
     (home / "passwords").mkdir()
     (home / "passwords/ada").write_text("secret\n")
     monkeypatch.setattr(passwords, "PASSWORDS", home / "passwords")
-    monkeypatch.setattr(passwords, "load", deny)
+    monkeypatch.setattr(guests.os, "scandir", deny)
     passwords.main("list")
     assert json.loads(capsys.readouterr().out)["users"] == [
         {"user": "ada", "password": "secret", "name": "", "email": ""}

@@ -74,10 +74,7 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
 
 
 def print_passwords() -> None:
-    try:
-        people = load(PEOPLE) or {}
-    except PermissionError:  # another node serves /home, and NFS denies root's privileges
-        people = {}
+    people = load(PEOPLE) or {}  # NFS denies it to root if another node serves /home
     users = [
         {
             "user": user,
