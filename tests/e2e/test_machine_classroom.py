@@ -28,6 +28,7 @@ frontend_groups=slurm_master,slurm_worker,jupyterhub
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
 global_var_common_firewall=no
+global_var_common_shared_home=none
 global_var_common_guests=2
 global_var_common_user_keys={{guest01: {key}}}
 [cluster/slurm]
@@ -35,7 +36,7 @@ cloud=virtual
 login=debian
 setup=slurm
 image_id={image}
-flavor=2-2048
+flavor=1-2048
 frontend_nodes=1
 start_timeout=1500
 ssh_probe_timeout=60

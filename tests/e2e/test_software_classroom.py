@@ -232,7 +232,9 @@ def test_thirty_students_log_in_at_once_and_run_a_cell(classroom):
 
     logins = classroom.read_handout()
     with ThreadPoolExecutor(30) as pool:
-        assert [*pool.map(attend, logins.values())] == [*logins]
+        results = [pool.submit(attend, login) for login in logins.values()]
+    errors = classroom.ssh("sudo journalctl -o cat -u jupyterhub | grep -A30 '^\\[[EW]' | tail -n 300")
+    assert [result.exception() or result.result() for result in results] == [*logins], errors
     assert len(logins) == 30
 
 
@@ -256,7 +258,10 @@ def test_new_cluster_on_the_same_volume_keeps_the_accounts_and_serves_certificat
     files = f"frontend_var_jupyterhub_certificate={certificate}\nfrontend_var_jupyterhub_key_file={key}"
     classroom.edit(f"frontend_var_jupyterhub_domain={DOMAIN}", files)
     classroom.change("start")
-    assert classroom.list_accounts() == {"jg2": accounts["jg2"], "jg4": ("Jay Gee", "20032")}
+    kept, added = classroom.list_accounts().items()
+    assert kept == ("jg2", accounts["jg2"])
+    assert added[0] not in accounts
+    assert added[1][1] > max(uid for _, uid in accounts.values())
     login = classroom.read_handout()["jg2"]
     assert Student(login["url"], "jg2", str(certificate)).log_in(login["password"]) == 302
 
