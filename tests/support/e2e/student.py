@@ -49,7 +49,7 @@ class Student:
         while not urlsplit(reply.url).path.startswith("/user/"):
             assert reply.ok, reply.text
             assert time.monotonic() < deadline
-            time.sleep(5)
+            time.sleep(10)
             reply = self.request("GET", f"/hub/spawn-pending/{self.user}")
         reply = self.request("POST", f"/user/{self.user}/api/kernels", json={})
         assert reply.ok, reply.text
