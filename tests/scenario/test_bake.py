@@ -392,7 +392,8 @@ def test_worker_baked_alone_uses_the_network_settings_of_its_gateway(
     specs = {"frontend": replace(FRONTEND, extra=frontend), "compute": replace(COMPUTE, extra=compute)}
     baking = replace(baking, nodes=tuple(replace(node, spec=specs[node.kind]) for node in baking.nodes))
     bake_images(baking, world.tools, specs)
-    assert [node.spec.extra for node in world.setup.jobs[-1].cluster.nodes] == [frontend, compute]
+    gateway = expected if "floating_ip" in frontend else frontend  # a running cluster may hold that address
+    assert [node.spec.extra for node in world.setup.jobs[-1].cluster.nodes] == [gateway, compute]
     world.setup.keys["compute"] = "another worker"
     bake_images(baking, world.tools, specs)
     assert [node.spec.extra for node in world.setup.jobs[-1].cluster.nodes] == [expected]
