@@ -41,9 +41,12 @@ frontend_nodes=1
 start_timeout=1500
 ssh_probe_timeout=60
 """
+# JupyterHub gives its proxy ten seconds to start, with no setting, which is too little under emulation.
 STEPS = f"""
 RUN apt-get -qq update && apt-get -qq install -y --no-install-recommends {PACKAGES}
 COPY --from={{image}} /opt /opt
+RUN sed -i 's/wait_up(10)/wait_up(600)/; s/wait_timeout = 15/wait_timeout = 900/' \\
+    /opt/jupyterhub/lib/python3*/site-packages/jupyterhub/proxy.py
 """
 GREEDY = "data = [b'x' * 2**25 for _ in range(1000)]"
 TIMEOUT = 3600
@@ -70,7 +73,8 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
             return Student(url, "").request("GET", "/hub/health").ok
 
     try:
-        teacher.ok("start", "slurm", timeout=TIMEOUT)
+        started = teacher.run("start", "slurm", timeout=TIMEOUT)
+        assert not started.returncode, started.stdout + teacher.ssh("sudo journalctl -n 99 -u jupyterhub")
         teacher.ok("ssh-config", "slurm", "--output", str(teacher.home / "ssh.conf"))
         ssh = ["ssh", "-F", teacher.home / "ssh.conf", "slurm"]
         services = "systemctl show --value -p MainPID slurmctld slurmd jupyterhub jupyter-20001 jupyter-20002"
