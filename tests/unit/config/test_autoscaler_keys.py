@@ -22,10 +22,11 @@ def load(tmp_path):
     return load
 
 
-def test_only_the_autoscaling_template_has_a_managed_autoscaler(load):
+def test_only_two_bundled_templates_have_a_managed_autoscaler(load):
     creator = load("")
     names = creator.configuration.template_names()
-    assert [name for name in names if creator.load_template(name).to_record().autoscaler] == ["autoscaling"]
+    managed = [name for name in names if creator.load_template(name).to_record().autoscaler]
+    assert managed == ["autoscaling", "classroom"]
 
 
 def test_autoscaler_keys_are_stored_in_the_cluster_record(load):
