@@ -28,6 +28,7 @@ DOCUMENTED_SIGNATURES = {
     "Node.__init__": 14,
     "OpenStackCloudProvider.__init__": 8,
     "Run.create": 7,
+    "start": 7,  # elasticluster.start()
 }
 
 MAY_PRINT_AND_EXIT = (

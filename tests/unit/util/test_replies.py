@@ -218,7 +218,10 @@ def test_damaged_reply_gives_harmless_values_or_one_short_printable_error(name):
 
 # The modules that parse JSON from other sources than a node's reply.
 OTHER_PARSERS = {
-    "a cloud, or the user's files": ("providers/", "config/", "_util/installer.py", "setup/variables.py"),
+    "a cloud, or the user's files": (
+        *("providers/", "config/", "_util/installer.py"),
+        *("setup/guests.py", "setup/variables.py"),
+    ),
     "our own files, which may have been copied from a frontend": (
         *("state/", "cluster/_usage/jobs.py", "cluster/_usage/totals.py", "engine/limits/sightings.py"),
         *("engine/inspection/summary.py", "engine/progress/timeline.py", "_api/bundle.py"),
