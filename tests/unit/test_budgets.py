@@ -103,8 +103,8 @@ def test_functions_stay_within_the_parameter_limit() -> None:
 
 
 def test_parameter_limit_exemptions_are_all_needed() -> None:
-    counts = {function.name: len(function.parameters) for function in functions()}
-    wide = {name: count for name, count in counts.items() if count > MAX_PARAMETERS}
+    counts = ((function.name, len(function.parameters)) for function in functions())
+    wide = {name: count for name, count in counts if count > MAX_PARAMETERS}
     assert wide == DOCUMENTED_SIGNATURES
 
 
