@@ -1,6 +1,7 @@
 ---
 elasticluster_spot_program: /usr/local/libexec/elasticluster-spot
-elasticluster_spot_system: "{{ elasticluster.systems | selectattr('name', 'equalto', 'elasticluster_spot') | first }}"
+elasticluster_spot_system: >-
+  {{ elasticluster.systems | selectattr("name", "equalto", "elasticluster_spot") | first | default({"spot_nodes": [], "cloud": ""}) }}
 # A container would see the notices of its host, and other clouds have other metadata services.
 elasticluster_spot_is_spot: >-
   {{ inventory_hostname in elasticluster_spot_system.spot_nodes
