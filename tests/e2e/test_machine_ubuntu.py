@@ -40,6 +40,8 @@ frontend_groups=slurm_master
 compute_groups=slurm_worker
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
+global_var_slurm_cgroup_conf={{SystemdTimeout: 120000}}
+global_var_slurm_conf={{MessageTimeout: 100}}
 setup_mode=pull
 ansible_timeout=120
 {setup}

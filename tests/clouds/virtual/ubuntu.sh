@@ -55,7 +55,7 @@ END
 cat >/etc/systemd/system/first-boot.service <<'END'
 [Unit]
 Description=Make the package lists look new, as cloud-init does, and start unattended upgrades
-ConditionHost=frontend001
+ConditionHost=*frontend001
 ConditionPathExists=!/var/log/waited
 After=cloud-init-network.service
 Before=ssh.service
