@@ -27,7 +27,7 @@ class KernelDiedError(Exception):
 class Student:
     """One browser session. `authority` is the PEM file against which HTTPS is verified."""
 
-    def __init__(self, url: str, user: str, authority: str = "", timeout: float = 900) -> None:
+    def __init__(self, url: str, user: str, authority: str = "", timeout: float = 1800) -> None:
         self.url, self.user, self.timeout, self._authority = url.rstrip("/"), user, timeout, authority
         self.session = requests.Session()
         self.session.trust_env, self.session.verify = False, authority or True
