@@ -506,7 +506,7 @@ def test_failed_resume_is_not_taken_for_the_time_at_which_a_limit_stopped_the_wo
 @pytest.mark.parametrize("noticed", [True, False])
 def test_second_power_off_of_the_frontend_is_not_taken_for_that_of_the_workers(site, noticed):
     site.start(lifetime="8h", compute_nodes=2)
-    site.wait(8)
+    site.wait(8.01)  # nodes power off some seconds after the deadline
     site.reach_limit("lifetime")
     site.wait(10)
     if noticed:
