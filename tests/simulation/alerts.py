@@ -39,8 +39,10 @@ class Alerts:
         assert TOKEN not in json.dumps(self.sent), "a notification contains the URL"
         for timer in self._site.timers.values():
             assert TOKEN not in json.dumps(timer.files), "a file that all users can read contains the URL"
-        for path in self._sequence.world.directory.glob("**/history/**/*"):
-            assert not path.is_file() or TOKEN.encode() not in path.read_bytes(), f"{path} contains the URL"
+        histories = [*self._sequence.world.storage().glob(".history/*/events-*")]
+        assert histories or not self._sequence.state.records, "there is no history to check"
+        for path in histories:
+            assert TOKEN.encode() not in path.read_bytes(), f"{path} contains the URL"
 
     def reclaim_worker(self):
         """A worker gets a notice. It must stay until its job has saved a checkpoint, and get no other job."""
@@ -87,6 +89,8 @@ class Alerts:
         scheduler.mangle = lambda _: "garbage"
         run_rounds(4)
         run_rounds(3)
+        changes = [item["event"] for item in self.sent if item["event"].startswith("scaling_")]
+        assert changes[-1:] == ["scaling_failed"], "nobody hears that scaling fails"
         scheduler.mangle = str
         run_rounds(2)
         events = [item["event"] for item in self.sent[known:]]
