@@ -520,6 +520,17 @@ def test_second_power_off_of_the_frontend_is_not_taken_for_that_of_the_workers(s
     assert not noticed or usage["cost"] == pytest.approx(site.bill, abs=0.1)
 
 
+def test_unknown_worker_is_not_taken_to_have_run_until_an_idle_pause(site):
+    site.start(pause_when_idle="1h")
+    site.grow(1)
+    site.wait(1)
+    site.cloud.set_state(site.remote.node("compute001").instance_id, STOPPED)  # by its own timer
+    site.wait(2)
+    site.reach_limit("idle")
+    site.wait(1)
+    site.check("at least", 3)
+
+
 def test_guess_from_an_outdated_mirror_is_not_remembered(site):
     site.start(lifetime="8h", compute_nodes=1)
     site.share()

@@ -232,7 +232,9 @@ class _Reconciler:
         for node in nodes:
             key, since = self._ids[node.name], starts[node.name]
             went_down = self._is_in(node.name, InstanceState.STOPPED) and self._was_up(node)
-            if time := went_down and self._find_limit_time(key, since):
+            # A worker that never joined has its own idle limit, which may have passed earlier.
+            is_in_step = key in self._recorded or "idle" not in reason
+            if time := went_down and is_in_step and self._find_limit_time(key, since):
                 sightings.confirm_stop([key], time)
             sightings.limit(key, end := self._find_end(node, since, sightings.last(key)))
             most, fewest = sightings.measure(key, since, end)
