@@ -478,9 +478,11 @@ class RunRecord:
     Attributes:
         phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
         extra_uploads: further directories, whose contents are merged with those of `upload`.
+        fetch: patterns for the results to fetch; empty for all of them.
+        allow_failed_jobs: whether follow-on jobs that fail are only listed.
         owns_cluster: whether the run created its cluster.
         fetched: digest of the list of fetched files.
-        warnings: problems with follow-on jobs, because of which the cluster is not destroyed.
+        warnings: problems with follow-on jobs or unfetched files, because of which the cluster is kept.
     """
 
     name: str
@@ -491,6 +493,8 @@ class RunRecord:
     extra_uploads: list[str] = field(default_factory=list)
     exclude: list[str] = field(default_factory=list)
     results: str
+    fetch: list[str] = field(default_factory=list)
+    allow_failed_jobs: bool = False
     owns_cluster: bool
     keep: bool = False
     fetched: str = ""
@@ -598,6 +602,7 @@ class ClusterRecord(_NodeIndex):
             empty, also on that node.
         notify_url: where notifications are posted; a secret. None if the template has never had one, and
             empty after its removal, so that the nodes are cleaned up.
+        overrides: the values that ``--set`` has put in place of the template's, by key.
     """
 
     uuid: str
@@ -639,6 +644,7 @@ class ClusterRecord(_NodeIndex):
     autoscaler: ManagedAutoscaler | None = None
     stored_on: str = ""
     notify_url: str | None = field(default=None, repr=False)
+    overrides: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def paused(self) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import subprocess
 import sys
@@ -12,6 +13,8 @@ from typing import Any
 import pytest
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.examples import blocks, commands, follow, typed
+from tests.support.e2e.pipelines import use_local_packages
+from tests.support.e2e.runs import assert_nothing_left, list_files
 from tests.support.paths import ROOT
 
 from elasticluster import Cluster, JsonRepository
@@ -82,6 +85,19 @@ def test_slurm_features_example_runs(somebody: Any) -> None:
     wait_for(lambda: "alice|research|short\n" in follow(somebody, [records])[0])
     follow(somebody, [stop])
     assert somebody.ok("list") == "No clusters found.\n"
+
+
+@pytest.mark.full
+def test_pipeline_example_scales_from_zero_and_returns_only_its_result(somebody: Any, engine: Any) -> None:
+    use_local_packages(somebody, engine)
+    done = typed(somebody, "\n".join(commands("pipeline")), timeout=5400)
+    assert (done.returncode, "WARNING: " in done.stderr) == (0, False), done.stderr
+    assert len(re.findall(r"Follow-on job \d+ .*failed: exit code 1", done.stderr)) == 1, done.stderr
+    assert list_files(somebody.home / "pipeline") == ["results/pi.txt"]
+    assert float((somebody.home / "pipeline/results/pi.txt").read_text()) == pytest.approx(3.1416, abs=0.01)
+    assert_nothing_left(somebody, engine)
+    (usage,) = json.loads(somebody.ok("usage", "--json"))
+    assert len(usage["jobs"]) == 1 + 200 + 1 + 1  # the driver, the samples, the retry and the estimate
 
 
 PACKAGES = ("own-cloud", "own-setup-provider", "own-command")

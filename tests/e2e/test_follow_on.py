@@ -2,7 +2,6 @@
 
 import contextlib
 import signal
-import subprocess
 import tempfile
 from dataclasses import dataclass
 from pathlib import Path
@@ -10,6 +9,7 @@ from pathlib import Path
 import pytest
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.images import slurm_image
+from tests.support.e2e.runs import assert_nothing_left, run_until
 
 from elasticluster import JsonRepository
 
@@ -123,14 +123,6 @@ def open_repository(user):
     return JsonRepository(str(user.home / ".elasticluster/storage"))
 
 
-def assert_nothing_left(user, engine):
-    repository = open_repository(user)
-    ours = {"label": f"elasticluster.owner={repository.owner}"}
-    assert repository.store.names() == []
-    assert engine.containers.list(all=True, filters=ours) == []
-    assert engine.networks.list(filters=ours) + engine.volumes.list(filters=ours) == []
-
-
 def write_project(header="", **scripts):
     """Write these scripts, and return the arguments that run job.sh."""
     Path("in").mkdir(exist_ok=True)
@@ -138,26 +130,6 @@ def write_project(header="", **scripts):
         Path("in", f"{name}.sh").write_text(f"#!/bin/bash\n{header if name == 'job' else ''}\n{text}\n")
         Path("in", f"{name}.sh").chmod(0o755)
     return ["in/job.sh", "--upload", "in", "--results", "out"]
-
-
-@contextlib.contextmanager
-def run_until(user, text, *args):
-    """Yield a `run` process once it has printed `text`, then kill it."""
-
-    def reset():  # it is ignored if pytest runs in the background
-        signal.signal(signal.SIGINT, signal.SIG_DFL)
-
-    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-    with user.begin("run", *args, preexec_fn=reset, **pipes) as process:
-        try:
-            seen = ""
-            while text not in seen:
-                line = process.stdout.readline()
-                assert line, seen
-                seen += line
-            yield process
-        finally:
-            process.kill()
 
 
 def check_chains_arrays_and_resubmissions_are_fetched(user, cluster, system):

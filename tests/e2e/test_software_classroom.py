@@ -19,6 +19,8 @@ from tests.support.e2e.hub_image import hub_image
 from tests.support.e2e.pebble import find_free_port, run_pebble
 from tests.support.e2e.student import Student
 
+import elasticluster
+
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mark.requires("pebble")]
 
 DOMAIN = "hub.class.test"
@@ -199,6 +201,10 @@ def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classr
     assert classroom.connect("JG").log_in(logins["jg"]["password"]) == 302
 
     password = classroom.read_handout("reset-password", "jg2")["jg2"]["password"]
+    home = classroom.teacher.home / ".elasticluster"
+    cluster = elasticluster.load("physics", config=home / "config", storage=home / "storage")
+    assert [login.password for login in cluster.handout("jg2").users] == [password]
+    assert cluster.reset_password("kim0").users[0].password != logins["kim0"]["password"]
     assert student.request("GET", "/hub/home", allow_redirects=False).status_code == 302
     assert classroom.connect("jg2").log_in(logins["jg2"]["password"]) == 403
     assert student.log_in(password) == 302

@@ -60,7 +60,7 @@ GROUPS = [
     ("matlab", _select_e2e("matlab*")),
     ("ganglia", _select_e2e("ganglia*")),
     ("software", _select_e2e("software*")),
-    ("clients", _select_e2e("clients")),
+    ("clients", _select_e2e("clients", "pipelines")),
     ("openpbs", _select_e2e("openpbs*")),
     ("postgres", _POSTGRES),
     ("ec2", [*_select_cloud("ec2"), "param:cloud=ec2 of openstack", "fixture:ec2_server"]),

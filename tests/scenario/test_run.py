@@ -97,7 +97,7 @@ class LocalRun(Remote):
         return astuple(Follower(self).wait())[:2]
 
     def fetch(self):
-        return fetch_results(self, self.record, self.events.append)
+        return fetch_results(self, self.record, self.events.append).digest
 
 
 @pytest.mark.parametrize(
@@ -461,7 +461,7 @@ def set_jobs(*jobs):
     ],
 )
 def test_cluster_is_destroyed_only_if_all_results_were_fetched(simulation, monkeypatch, job, message, paused):
-    monkeypatch.setitem(follow._TIMEOUTS, "blocked", 0)
+    monkeypatch.setitem(follow.TIMEOUTS, "blocked", 0)
     Path("job.py").write_text(set_jobs({"id": "2", **job}))
     result = simulation.run("run a job.sh --results out")
     assert (result.code, message in result.output) == (7, True), result.output

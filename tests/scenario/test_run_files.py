@@ -142,3 +142,61 @@ def test_incomplete_download_keeps_the_cluster_of_a_with_block(world):
     with pytest.warns(ClusterKeptWarning, match="download of out"), elasticluster.start("a") as cluster:
         cluster.download("out")
     assert world.records()
+
+
+PIPELINE = """mkdir -p results/tmp work/a/index
+echo 1 >work/a/out.csv; echo 22 >work/a/index/part; echo 333 >work/big; touch results/final.csv results/tmp/x
+ln -s final.csv results/latest; ln -s $PWD/work/a/* results; ln -s work/a top
+"""
+
+
+def list_results():
+    paths = (path for path in Path("out").rglob("*") if path.is_symlink() or path.is_file())
+    return sorted(f"{path.relative_to('out')}{'@' * path.is_symlink()}" for path in paths)
+
+
+@pytest.mark.parametrize(
+    ("patterns", "expected", "left"),
+    [
+        ("'results/**'", "final.csv index/part latest@ out.csv tmp/x", "1 file (4 B)"),
+        ("./results --fetch '!tmp' --fetch '!*.csv'", "index/part latest", "3 files (6 B)"),
+        ("'!work' --fetch '!top'", "final.csv index/part latest@ out.csv tmp/x", "1 file (4 B)"),
+        ("'top/*.csv'", "../top/out.csv", "4 files (7 B)"),
+    ],
+)
+def test_fetch_returns_only_matching_files_with_the_targets_of_their_links(world, patterns, expected, left):
+    Path("job.sh").write_text(PIPELINE)
+    output = world.ok(f"run a job.sh --results out --fetch {patterns}")
+    assert list_results() == [os.path.normpath(f"results/{name}") for name in expected.split()]
+    assert output.index(f"Left behind {left}") < output.index("Deleted the job's directory")
+    assert world.records() == {}
+
+
+@pytest.mark.parametrize("target", ["a", "--on a"])
+@pytest.mark.parametrize(
+    ("ending", "pattern", "code", "warning"),
+    [("", "reslts", 0, "`--fetch reslts` matches no result"), ("exit 3", "*.csv", 3, "The run failed")],
+)
+def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, pattern, code, warning):
+    Path("job.sh").write_text(PIPELINE + ending)
+    if "--on" in target:
+        world.ok("start a")
+    result = world.run(f"run {target} job.sh --results out --fetch results --fetch '{pattern}'")
+    assert (result.code, warning in result.output) == (code, True), result.output
+    assert [record.paused for record in world.records().values()] == [target == "a"]
+    assert [path.read_text() for path in Path().rglob("work/work/big")] == ["333\n"]
+
+
+def test_attach_remembers_the_patterns_unless_it_gets_others(world):
+    Path("job.sh").write_text(PIPELINE)
+    for option, expected in (("", "results/final.csv"), ("--fetch big", "work/big")):
+        name = world.ok("run a job.sh --results out --fetch final.csv --detach").split()[-1]
+        world.ok(f"run --attach {name} {option}")
+        assert list_results() == [expected]
+        shutil.rmtree("out")
+
+
+@pytest.mark.parametrize("pattern", ["''", ".", "../x", "'~/x'"])
+def test_pattern_that_cannot_name_a_result_is_rejected_at_once(world, pattern):
+    result = world.run(f"run a job.sh --fetch {pattern}")
+    assert (result.code, "in `--fetch`" in result.output, world.records()) == (255, True, {})

@@ -16,7 +16,14 @@ from elasticluster.exceptions import ClusterError
 from elasticluster.playbooks.run import agent
 
 MAX_POLLS = 8  # of a queued job; then the scheduler reports that it cannot start
-BEHAVIORS = ["", "write_to_bucket", "submit_job_in_scratch", "cancel_own_job", "meet_foreign_job"]
+BEHAVIORS = [
+    "",
+    "retry_job",
+    "write_to_bucket",
+    "submit_job_in_scratch",
+    "cancel_own_job",
+    "meet_foreign_job",
+]
 
 
 @dataclass
@@ -175,6 +182,8 @@ class Runs:
             self._trees[server.root].append(
                 {**follow_on, "error": "Slurm reports CANCELLED", "cancelled_at": job["ended"]}
             )
+        elif script.behavior == "retry_job":
+            self._trees[server.root].append({**follow_on, "error": "exit code 1"})
         elif script.behavior == "meet_foreign_job":
             site.nodes.jobs.add(worker)
             site.data.write(JOB, worker)

@@ -27,12 +27,14 @@ TURNS = [
     "replace_frontend",
     "change_flavor",
     "edit_and_apply",
+    "override",
     "use_second_computer",
     "end_and_restart",
     *alerts.TURNS,
 ]
 EDITS = [{"flavor": "large"}, {"flavor": "small"}, {"budget": 400}, {"budget": 60}, {"lifetime": "30h"}]
 INTERRUPTIONS = [*["pause a --yes"] * 3, "stop a --yes", "status a --json", "usage a --json"]
+RUN_OPTIONS = ["--allow-failed-jobs", "--fetch result", "--fetch misspelled", "--set compute.flavor=large"]
 MAX_ROUNDS = 8
 
 
@@ -183,6 +185,8 @@ class Semester(LongLived, Sequence):
         super().check_untouchable()
         for record in self.world.records().values():
             scaling = any(self.frontends.can_scale(node.instance_id) for node in record.nodes)
+            wanted = float(record.overrides.get("start_timeout", 600))
+            assert record.start_timeout == wanted, "an override is lost"
             assert record.stored_on or not scaling, "both the client and the frontend write the record"
 
     def run(self, command, crash=None, computer="laptop"):
@@ -402,6 +406,10 @@ class Semester(LongLived, Sequence):
             self.random.choice(["setup a", "start a", "start a --no-setup", "resize a --add 1:compute -y"])
         )
 
+    def override(self):
+        self.inject_faults()
+        self.run(f"start a --set start_timeout={self.random.randint(601, 699)}", self.draw_crash())
+
     def use_second_computer(self):
         if self.desktop_config or not self.find_frontend("a"):
             self.edit_and_apply()
@@ -457,8 +465,11 @@ class Semester(LongLived, Sequence):
         if self.chance(0.2):
             self.inject_faults()
         crash = self.random.randrange(120) if self.chance(self.crash_rate) else None
-        step = self.run(f"run b {path} --results {script.results}", crash)
-        is_clean = step.result.code == 0 and self.is_reliable and script.behavior in ("", "cancel_own_job")
+        options = [option for option in RUN_OPTIONS if self.chance(0.3)]
+        step = self.run(" ".join([f"run b {path} --results {script.results}", *options]), crash)
+        harmless = ("", "cancel_own_job", *["retry_job"] * ("--allow-failed-jobs" in options))
+        is_clean = step.result.code == 0 and self.is_reliable and script.behavior in harmless
+        is_clean &= "--fetch misspelled" not in options
         self.end_faults()
         for name in self.list_temporary_clusters():
             assert not is_clean, "a successful run keeps its cluster"

@@ -24,11 +24,12 @@ DOCUMENTED_SIGNATURES = {
     "Cluster.add_nodes": 8,
     "Cluster.exec": 9,
     "Cluster.resize": 7,
+    "Cluster.run": 8,
     "GoogleCloudProvider.__init__": 8,
     "Node.__init__": 14,
     "OpenStackCloudProvider.__init__": 8,
-    "Run.create": 7,
-    "start": 7,  # elasticluster.start()
+    "Run.create": 9,
+    "start": 8,  # elasticluster.start()
 }
 
 MAY_PRINT_AND_EXIT = (

@@ -39,6 +39,7 @@ def start(
     name: str | None = None,
     *,
     nodes: Mapping[str, int] | None = None,
+    overrides: Mapping[str, object] | None = None,
     keep_failed: bool = False,
     change_hosts: bool = False,
     change_flavors: bool = False,
@@ -53,6 +54,7 @@ def start(
         template: name of a ``[cluster/NAME]`` section.
         name: the cluster's name; defaults to the template's.
         nodes: overrides the template's node counts, by kind.
+        overrides: values that replace the template's, as for ``--set``: ``{"compute.flavor": "m7i.large"}``.
         keep_failed: if a new cluster fails to start or is interrupted, leave it to the template's
             ``start_failure`` instead of destroying it.
         change_hosts: consent to the changes that setup makes on existing hosts.
@@ -70,9 +72,11 @@ def start(
         )
     if not isinstance(nodes or {}, Mapping):
         raise TypeError(f"Invalid nodes={nodes!r}; expected counts by kind, such as {{'compute': 4}}.")
+    if not isinstance(overrides or {}, Mapping):
+        raise TypeError("Invalid overrides; expected values by key, such as {'lifetime': '2h'}.")
     session = _Session(**options)
     with use_options(session.flags):
-        workflow = Start.from_template(session.open(), template, name, counts=nodes)
+        workflow = Start.from_template(session.open(), template, name, counts=nodes, overrides=overrides)
     cluster = session.attach(workflow.cluster)
     block = Handle.of(cluster).block
     block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused

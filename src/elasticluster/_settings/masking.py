@@ -68,6 +68,12 @@ def format_config_value(value: Json) -> str:
     return str(int(value) if is_integral else value)
 
 
+def format_overrides(overrides: Mapping[str, str]) -> str:
+    return ", ".join(
+        f"{name}={redact_value(name.rpartition('.')[2], text)}" for name, text in overrides.items()
+    )
+
+
 def is_secret(name: str, key: Key | None = None) -> bool:
     """Return whether the value of a key or variable is secret.
 

@@ -4,10 +4,20 @@ from __future__ import annotations
 
 import contextlib
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextvars import ContextVar
+from typing import Protocol
 
 _options: ContextVar[tuple[str, ...]] = ContextVar("options", default=())
+
+
+class _Cluster(Protocol):
+    @property
+    def name(self) -> str: ...
+    @property
+    def template(self) -> str: ...
+    @property
+    def overrides(self) -> Mapping[str, str]: ...
 
 
 class CommandLine:
@@ -28,6 +38,14 @@ class CommandLine:
 def suggest_start(template: str, name: str, *options: object) -> CommandLine:
     """Return the command that completes a cluster and applies its template's edits."""
     return CommandLine("start", template, "--name", name, *options)
+
+
+def suggest_raising(cluster: _Cluster, key: str) -> str:
+    """Return the advice to raise a cluster's setting, in the place that it comes from."""
+    if key in cluster.overrides:
+        return f"Raise `{key}`: {suggest_start(cluster.template, cluster.name, '--set', f'{key}=NUMBER')}"
+    start = suggest_start(cluster.template, cluster.name)
+    return f"Raise `{key}` in [cluster/{cluster.template}], then run: {start}"
 
 
 @contextlib.contextmanager

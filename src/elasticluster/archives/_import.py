@@ -203,9 +203,9 @@ def _use_imported_keys(login: Login, files: Mapping[Path, bytes]) -> Login:
 def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) -> Iterator[str]:
     """Yield each imported setting that could run code, or access files or credentials, on this host.
 
-    These are third-party providers and their arguments, Ansible and SSH settings, strings with Jinja syntax,
-    unknown URLs that would receive an access token, and the path of a local private key if the archive
-    includes no key.
+    These are third-party providers and their arguments, Ansible and SSH settings, overrides of a local
+    template, strings with Jinja syntax, unknown URLs that would receive an access token, and the path of a
+    local private key if the archive includes no key.
     """
     refs = (("cloud", record.cloud, CLOUDS), ("setup", record.setup, SETUPS))
     foreign = tuple(f"{section}." for section, ref, known in refs if ref.type and ref.type not in known)
@@ -219,7 +219,7 @@ def _find_sensitive_settings(record: ClusterRecord, archive: Archive, key: str) 
             setting in _SENSITIVE_SETTINGS
             or (own_key and setting == "login.user_key_private")
             or (name.startswith("ansible_") and name not in _SAFE_ANSIBLE_SETTINGS)
-            or setting.startswith(foreign)
+            or setting.startswith((*foreign, "overrides."))
             or (name in trusted_urls and not re.match(trusted_urls[name], text))
             or any(marker in f"{setting}{text}" for marker in ("{{", "{%", "{#"))
         ):

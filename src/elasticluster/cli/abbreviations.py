@@ -22,6 +22,7 @@ _RELEASED_OPTIONS = {
     "remove-node": "no-setup force yes dry-run",
     "pause": "yes dry-run",
     "resume": "no-setup max-concurrent-requests on-failure require-check",
+    "run": "attach",
     "ssh": "node",
     "sftp": "node",
     "open": "node port no-browser",

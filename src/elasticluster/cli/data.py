@@ -59,6 +59,7 @@ def template_data(template: TemplateSummary) -> dict[str, Any]:
 def status_data(status: Status) -> dict[str, Any]:
     activity = status.activity and {"description": status.activity.description, "age": status.activity.age}
     return identity_data(status.cluster) | {
+        "overrides": {**status.cluster.overrides},
         "state": status.state,
         "healthy": status.healthy,
         "problems": [*status.problems],

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.hints import suggest_raising
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.cli.command import Command, say
@@ -42,10 +43,7 @@ class Extend(Command):
         record = cluster.record
         print("\n".join([f"Extended the lifetime of cluster `{cluster.name}`.", *format_limits(record)]))
         if 0 < (record.timers.budget_deadline or 0) < (record.timers.expires or 0):
-            say(
-                f"WARNING: The budget runs out first. Raise `budget` in [cluster/{record.template}], "
-                f"then run: {self.bring_up(record)}"
-            )
+            say(f"WARNING: The budget runs out first. {suggest_raising(record, 'budget')}")
         if not missed:
             return 0
         say(f"WARNING: These nodes keep the old deadline unless they can reach {record.timers.coordinator}:")

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, TextIO
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
+from elasticluster.cli.overrides import add_override_options, read_override_options
 from elasticluster.cli.render import format_evidence
 from elasticluster.exceptions import (
     ClusterSizeError,
@@ -68,18 +69,39 @@ class RunJob(Command):
             help="Do not upload files that match this .gitignore pattern; can be repeated.",
         )
         parser.add_argument("--results", metavar="DIR", help="Save the results here (default: results/NAME).")
+        parser.add_argument(
+            "--fetch",
+            action="append",
+            default=[],
+            metavar="PATTERN",
+            help="Fetch only the results that match this .gitignore pattern; can be repeated.",
+        )
+        parser.add_argument(
+            "--allow-failed-jobs",
+            action="store_true",
+            help="Only list the submitted jobs that fail, as when the script retries them.",
+        )
         parser.add_argument("--keep", action="store_true", help="Keep the cluster and the job's directory.")
         parser.add_argument("--detach", action="store_true", help="Submit, print the run's name and exit.")
+        add_override_options(parser)
         add_yes_option(parser)
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument("--on", dest="cluster", help="Use this running cluster, and leave it running.")
         mode.add_argument("--attach", metavar="NAME", help="Continue a detached or interrupted run.")
 
     def pre_run(self) -> None:
-        if self.params.results == "-":
+        params = self.params
+        if params.results == "-":
             error = UsageError("`--results` needs a directory.", hint="For one of that name, use ./-")
-            error.exit_code = _FAILED
-            raise error
+        elif (params.set or params.nodes is not None) and (params.cluster, params.attach) != (None, None):
+            error = UsageError(
+                "`--set` and `--nodes` describe a new cluster, so they do not go with `--on` or `--attach`.",
+                hint="To change an existing cluster, give them to `start`.",
+            )
+        else:
+            return
+        error.exit_code = _FAILED
+        raise error
 
     def execute(self) -> int:
         try:
@@ -119,8 +141,9 @@ class RunJob(Command):
             if target not in self.creator.configuration.template_names() and self.stored(target):
                 hint = f"To use it: {self.line('run', '--on', target, script)}"
                 raise UsageError(f"'{target}' is a cluster; expected a template.", hint=hint)
-            self.creator.configuration.template(target)
-            cluster = self.creator.create_cluster(target, generate_name(target))
+            cluster = self.creator.create_cluster(
+                target, generate_name(target), **read_override_options(params)
+            )
         else:
             cluster = self.load(target)
         run = Run.create(
@@ -129,8 +152,7 @@ class RunJob(Command):
             params.rest,
             upload=params.upload,
             exclude=params.exclude,
-            results=params.results,
-            keep=params.keep,
+            **self._options,
         )
         with self.show_progress() as cluster.listener:
             changes = run.plan()
@@ -147,7 +169,14 @@ class RunJob(Command):
                 "`--attach` takes no template, script, `--upload`, `--exclude` or script arguments."
             )
         cluster, name = find_run(self.creator.create_repository().store, name)
-        return Run.attach(self.load(cluster), name, results=params.results, keep=params.keep)
+        return Run.attach(self.load(cluster), name, **self._options)
+
+    @property
+    def _options(self) -> dict[str, Any]:
+        """The options that ``--attach`` can change."""
+        return {
+            name: getattr(self.params, name) for name in ("results", "fetch", "allow_failed_jobs", "keep")
+        }
 
     def _reload(self, name: str) -> Cluster:
         from elasticluster.conf import open_creator

@@ -13,6 +13,7 @@ from elasticluster.cli.command import Command, say
 from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
+from elasticluster.cli.overrides import add_override_options, read_override_options
 from elasticluster.exceptions import (
     CloudProviderError,
     ElastiClusterError,
@@ -57,11 +58,7 @@ class Start(Command):
         parser.add_argument(
             "-n", "--name", dest="cluster_name", help="Name of the cluster (default: the template name)."
         )
-        parser.add_argument(
-            "--nodes",
-            metavar="N1:KIND1[,N2:KIND2,…]",
-            help="Override the template's node counts.",
-        )
+        add_override_options(parser)
         add_start_options(parser)
         add_yes_option(parser, "existing hosts or flavors")
         mode = parser.add_mutually_exclusive_group()
@@ -75,14 +72,13 @@ class Start(Command):
 
     def execute(self) -> int:
         from elasticluster.cluster._workflows import start
-        from elasticluster.config.counts import parse_node_counts
 
         params = self.params
-        counts = {} if params.nodes is None else parse_node_counts(params.nodes)
+        overrides = read_override_options(params)
         if params.adopt:
             self._adopt()
         workflow = start.Start.from_template(
-            self.creator, params.cluster, self._name, counts=counts, options=build_options(params)
+            self.creator, params.cluster, self._name, options=build_options(params), **overrides
         )
         confirm_flavor_changes(self, workflow)
         cluster, plan = workflow.cluster, show_planning(self, workflow)

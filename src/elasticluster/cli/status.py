@@ -7,6 +7,8 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from elasticluster._settings.masking import format_overrides
+from elasticluster._util.hints import suggest_raising
 from elasticluster.cli.autoscale import format_scaling, read_scaling, scaling_data
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.data import instance_state, print_json, status_data
@@ -142,9 +144,8 @@ class ShowStatus(Command):
             say(self.suggest_watching(status.cluster.name))
             return
         if status.paused_by:
-            budget = f", first raise `budget` in [cluster/{status.cluster.template}], then run"
-            resume = self.line("resume", status.cluster.name)
-            say(f"To start it again{budget if status.paused_by == 'budget' else ''}: {resume}")
+            resume = f"To start it again: {self.line('resume', status.cluster.name)}"
+            say(suggest_raising(status.cluster, "budget") if status.paused_by == "budget" else resume)
             return
         faulty = status.faulty_nodes
         if any(node.reachable is False for node in faulty) and not any(n.reachable for n in status.nodes):
@@ -178,6 +179,11 @@ def format_status(status: Status) -> str:
         "",
         f"Cluster name:     {cluster.name}",
         f"Cluster template: {cluster.template}",
+        *(
+            [printable(f"Overrides:        {format_overrides(cluster.overrides)}")]
+            if cluster.overrides
+            else []
+        ),
         f"Cluster cloud:    {cluster.cloud.section or cluster.cloud.type}",
         *format_spent(cluster, status.cost),
         *format_forecast(cluster),

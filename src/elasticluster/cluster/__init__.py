@@ -18,6 +18,7 @@
 from elasticluster.cluster._access import JobResult
 from elasticluster.cluster._autoscaler import Autoscaler, ScalingStatus
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._handout import Credentials, Handout
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
 from elasticluster.cluster._with import ClusterKeptWarning
@@ -27,6 +28,8 @@ __all__ = [
     "Autoscaler",
     "Cluster",
     "ClusterKeptWarning",
+    "Credentials",
+    "Handout",
     "JobResult",
     "Node",
     "NodeNamingPolicy",

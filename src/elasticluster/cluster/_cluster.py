@@ -30,6 +30,7 @@ from elasticluster.cluster._arguments import (
 )
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._handle import DEFAULT_INTERVAL, Handle, Wait
+from elasticluster.cluster._handout import Handout, fetch_handout
 from elasticluster.cluster._history.losses import log_status_losses
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._providers import Providers, describe_provider
@@ -832,6 +833,8 @@ class Cluster(DictAccessMixin):
         upload: StrPath | Sequence[StrPath] | None = None,
         exclude: str | Sequence[str] = (),
         results: str | Path | None = None,
+        fetch: str | Sequence[str] = (),
+        allow_failed_jobs: bool = False,
         keep: bool = False,
     ) -> JobResult:
         """Run a job script, wait for it and fetch its results. A job that fails raises no error.
@@ -845,14 +848,25 @@ class Cluster(DictAccessMixin):
             upload: one or more directories whose contents are copied to the job's working directory.
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
+            fetch: patterns in ``.gitignore`` syntax for the results to fetch; all of them by default.
+            allow_failed_jobs: only list the submitted jobs that fail, as when the script retries them.
             keep: keep the job's working directory.
 
         Raises:
             ElastiClusterError: the job could not be uploaded or followed, or its results not fetched.
         """
+        files = {"upload": upload, "exclude": exclude, "results": results, "fetch": fetch}
         return _access.run_job(
-            self._handle, script, args, upload=upload, exclude=exclude, results=results, keep=keep
+            self._handle, script, args, allow_failed_jobs=allow_failed_jobs, keep=keep, **files
         )
+
+    def handout(self, *users: str) -> Handout:
+        """Return the JupyterHub logins of some users, or of everyone but the login user."""
+        return fetch_handout(self._handle, users)
+
+    def reset_password(self, user: str, *others: str) -> Handout:
+        """Give users new JupyterHub passwords, end their sessions, and return their logins."""
+        return fetch_handout(self._handle, (user, *others), reset=True)
 
     # Single steps
 

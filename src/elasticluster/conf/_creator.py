@@ -7,6 +7,7 @@ import copy
 import fnmatch
 import logging
 from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
 from functools import cached_property, partial
 from os import PathLike, fspath
 from pathlib import Path
@@ -185,6 +186,7 @@ class Creator:
         setup: AbstractSetupProvider | None = None,
         *,
         counts: Mapping[str, int] | None = None,
+        overrides: Mapping[str, object] | None = None,
     ) -> Cluster:
         """Return a new cluster with its nodes; nothing is started or stored.
 
@@ -194,16 +196,19 @@ class Creator:
             cloud: overrides the template's cloud provider.
             setup: overrides the template's setup provider.
             counts: overrides the template's node counts, by kind.
+            overrides: values to use instead of the template's, by key, as for ``--set``.
 
         Raises:
-            UsageError: `counts` contains a kind that the template does not define.
+            UsageError: `counts` contains a kind that the template does not define, or `overrides` contains a
+                secret or a key that has no effect.
         """
         from elasticluster.cluster import Cluster
         from elasticluster.cluster._handle import Handle
         from elasticluster.config import clouds
 
-        resolved = self.load_template(template).with_counts(counts or {})
-        record = resolved.to_record(check_cluster_name(name or template))
+        values = self.check_overrides(template, overrides) if overrides else {}
+        resolved = self.with_overrides(template, values).load_template(template).with_counts(counts or {})
+        record = replace(resolved.to_record(check_cluster_name(name or template)), overrides=values)
         cluster = Cluster.from_record(record, self.create_repository(), stored=False)
         if record.start_timeout == _DEFAULT_TIMEOUT:  # 1.x programs change the default on the class
             cluster.start_timeout = Cluster.startup_timeout
@@ -215,6 +220,21 @@ class Creator:
         if setup is not None:
             cluster.setup_provider = setup
         return cluster
+
+    def check_overrides(self, template: str, overrides: Mapping[str, object]) -> dict[str, str]:
+        """Validate a template's overrides, log their warnings, and return them as they are stored."""
+        values, warnings = self.configuration.check_overrides(template, overrides)
+        for warning in warnings:
+            self._warn(warning)
+        return values
+
+    def with_overrides(self, template: str, overrides: Mapping[str, str]) -> Creator:
+        """Return a creator that sees a template, if it exists, as a cluster with these overrides does."""
+        if not (overrides and template in self.configuration.template_names()):
+            return self
+        creator = copy.copy(self)
+        creator.configuration = self.configuration.with_overrides(template, overrides)
+        return creator
 
     def node_specs(self, template: str) -> dict[str, NodeSpec]:
         """Return the template's node spec for each kind, including kinds with 0 nodes."""
@@ -316,7 +336,9 @@ class Creator:
         from elasticluster.model import ClusterRecord
 
         record = cluster if isinstance(cluster, ClusterRecord) else cluster.record
-        check_record(self.configuration, record, configure=configure)
+        check_record(
+            self.with_overrides(record.template, record.overrides).configuration, record, configure=configure
+        )
 
     def reread(self) -> Creator:
         """Return a copy that reads the configuration again when it is next needed."""

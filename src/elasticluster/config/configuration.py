@@ -82,6 +82,31 @@ class Configuration:
             raise build_error(report.problems)
         return replace(template, warnings=tuple(sort_problems([*report.warnings, *self.unmatched])))
 
+    def with_overrides(self, template: str, overrides: Mapping[str, str]) -> Configuration:
+        """Return the configuration as a cluster with these overrides of an existing template sees it."""
+        if not overrides:
+            return self
+        from elasticluster.config.overrides import Overrides
+
+        return Configuration(Overrides(self._document, template, overrides).apply())
+
+    def check_overrides(
+        self, template: str, overrides: Mapping[str, object]
+    ) -> tuple[dict[str, str], list[Problem]]:
+        """Return overrides in the form in which they are stored, and the warnings about them.
+
+        Raises:
+            UsageError: one of them is a secret, has no effect, or cannot be overridden.
+        """
+        from elasticluster.config.overrides import Overrides, reject_ignored
+
+        if template not in self._clusters:
+            raise self._not_found_error(template)
+        given = Overrides(self._document, template, overrides)
+        values = given.normalize()
+        reject_ignored(self.with_overrides(template, values).template(template).warnings)
+        return values, [*given.find_shadowed()]
+
     def explain(self, name: str) -> tuple[Part, ...]:
         """Return a template's effective settings and their origins, with secrets masked."""
         from elasticluster.config.show import Explainer
@@ -162,11 +187,11 @@ class Configuration:
     def warnings(self, template: str | None = None) -> list[Problem]:
         """Return warnings about likely mistakes and ignored settings, for one template or all."""
         if template is None:
-            overrides = (problem for name in self.cloud_names() for problem in self._check_overrides(name))
+            overrides = (problem for name in self.cloud_names() for problem in self._check_environment(name))
             return sort_problems([*self._report.warnings, *overrides])
         warnings = self._resolve(template)[1].warnings
         cloud = self._clusters[template].text("cloud")
-        return sort_problems([*warnings, *self.unmatched, *self._check_overrides(cloud)])
+        return sort_problems([*warnings, *self.unmatched, *self._check_environment(cloud)])
 
     @cached_property
     def unmatched(self) -> tuple[Problem, ...]:
@@ -288,7 +313,7 @@ class Configuration:
         problem = self._sections[name].problem(message + guess)
         return [replace(problem, code="misspelled-section") if guess else problem]
 
-    def _check_overrides(self, cloud: str) -> list[Problem]:
+    def _check_environment(self, cloud: str) -> list[Problem]:
         from elasticluster.config.resolve import check_overrides
 
         section = self._sections.select_by_prefix("cloud").get(cloud)

@@ -11,8 +11,8 @@ from functools import cached_property
 from pathlib import Path
 from pkgutil import resolve_name
 
-from elasticluster._settings.masking import is_secret, redact_value
 from elasticluster.config.configuration import Configuration
+from elasticluster.config.overrides import contains_secret
 from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_MEMORY_MB
 from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
@@ -256,8 +256,7 @@ class TemplateGenerator:
     def _check_values(self, settings: Mapping[str, str]) -> None:
         for name, value in settings.items():
             key = self._cloud_keys.get(name) or self._node_keys.get(name)
-            is_path = name.startswith("user_key_")
-            if (key.secret if key else is_secret(name) and not is_path) or redact_value("", value) != value:
+            if contains_secret(name, value, key):
                 raise UsageError(
                     f"`{name}` contains a secret, and `init` does not write secrets.",
                     hint="Use the cloud's environment variables or credential files, or edit the file later.",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Protocol
 
 from elasticluster.config import clouds
@@ -19,6 +19,7 @@ class TemplateSource(Protocol):
     def configuration(self) -> Configuration: ...
     def load_template(self, name: str) -> Template: ...
     def check(self, cluster: ClusterRecord, *, configure: bool) -> None: ...
+    def with_overrides(self, template: str, overrides: Mapping[str, str]) -> TemplateSource: ...
     def reread(self) -> TemplateSource: ...
 
 
@@ -26,6 +27,8 @@ def select_new_specs(
     creator: TemplateSource | None, cluster: ClusterRecord, kinds: Collection[str], template: str | None
 ) -> dict[str, NodeSpec]:
     """See :meth:`Creator.specs_to_grow`. `creator` is None for a cluster that has no configuration."""
+    if creator and template in (None, "", cluster.template):
+        creator = creator.with_overrides(cluster.template, cluster.overrides)
     if template:
         if creator is None:
             raise UsageError(

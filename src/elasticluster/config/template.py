@@ -158,7 +158,7 @@ def override_floors(elastic: Mapping[str, ElasticKind], counts: Mapping[str, int
         if floor > scaling.maximum:
             raise UsageError(
                 f"{floor} {kind} nodes exceed {kind}_nodes_max={scaling.maximum}.",
-                hint=f"Request fewer nodes, or raise `{kind}_nodes_max` in the template.",
+                hint=f"Request fewer nodes, or raise the maximum with `--set {kind}_nodes_max={floor}`.",
             )
         if floor != scaling.floor:
             configured = scaling.floor if scaling.template_floor is None else scaling.template_floor

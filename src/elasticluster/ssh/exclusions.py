@@ -16,13 +16,13 @@ from elasticluster.playbooks.run.selection import Omissions, Rule
 IGNORE_FILE = ".elasticlusterignore"
 
 
-def compile_patterns(patterns: Sequence[str]) -> list[Rule]:
-    """Compile ``--exclude`` patterns. A leading ``./`` anchors a pattern, and ``#`` starts no comment."""
+def compile_patterns(patterns: Sequence[str], option: str = "--exclude") -> list[Rule]:
+    """Compile an option's patterns. A leading ``./`` anchors a pattern, and ``#`` starts no comment."""
     rules = []
     for pattern in patterns:
         line = re.sub(r"^(!?)\./", r"\1/", re.sub(r"^#", r"\\#", pattern))
-        if not (rule := _compile(line, "`--exclude`")):
-            raise UsageError(f"Invalid pattern {pattern!r} in `--exclude`; expected .gitignore syntax.")
+        if not (rule := _compile(line, f"`{option}`")):
+            raise UsageError(f"Invalid pattern {pattern!r} in `{option}`; expected .gitignore syntax.")
         rules.append(rule._replace(pattern=pattern))
     return rules
 

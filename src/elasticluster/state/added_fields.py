@@ -39,7 +39,16 @@ def _list_version_7(cluster: dict[str, Json]) -> _Additions:
     yield cluster, {"notify_url": None}
 
 
-ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {6: _list_version_6, 7: _list_version_7}
+def _list_version_8(cluster: dict[str, Json]) -> _Additions:
+    yield cluster, {"overrides": {}}
+    yield from ((run, {"fetch": [], "allow_failed_jobs": False}) for run in _find(cluster, "runs"))
+
+
+ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {
+    6: _list_version_6,
+    7: _list_version_7,
+    8: _list_version_8,
+}
 
 
 def add_fields(version: int, cluster: dict[str, Json]) -> dict[str, Json]:

@@ -25,7 +25,7 @@ def commands(example: str) -> list[str]:
     return [line for block in blocks(example, "sh") for line in block.splitlines()]
 
 
-def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
+def typed(user: Any, command: str, timeout: float = 600) -> subprocess.CompletedProcess[str]:
     """Run a shell command from the root of the checkout."""
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     return subprocess.run(
@@ -35,7 +35,7 @@ def typed(user: Any, command: str) -> subprocess.CompletedProcess[str]:
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
-        timeout=600,
+        timeout=timeout,
         check=False,
     )
 

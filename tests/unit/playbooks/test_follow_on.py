@@ -111,3 +111,16 @@ def test_cancelling_an_array_does_not_hide_a_task_that_had_failed():
         [{"id": "1", **RUNNING}, {"id": "2", "state": "finished", "error": "gone", "cancelled_at": 9}]
     )
     assert [job["error"] for job in tree.summarize()["failed"]] == ["exit code 3"]
+
+
+@pytest.mark.parametrize(
+    ("jobs", "blocked", "stalled"),
+    [
+        ([{"tag": WORK, "state": "blocked"}, {"tag": WORK, "state": "running"}, {"tag": WORK}], ["2"], []),
+        ([{"tag": WORK}, {"tag": WORK, "after": ["2"]}, {"state": "blocked"}, {}], [], ["2"]),
+        ([{"tag": WORK}, {"state": "running"}], [], []),
+    ],
+)
+def test_queued_task_counts_as_stalled_only_while_nothing_but_the_script_is_running(jobs, blocked, stalled):
+    tree = build_tree(*jobs, {"id": "1", "state": "running"})
+    assert tree.list_waiting() == {"blocked": blocked, "stalled": stalled}

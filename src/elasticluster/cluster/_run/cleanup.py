@@ -20,6 +20,7 @@ from elasticluster.cluster._cleanup import (
 from elasticluster.cluster._cleanup import keep as keep_cluster
 from elasticluster.cluster._run.record import list_runs, store_run
 from elasticluster.cluster._run.state import RunState
+from elasticluster.cluster._run.transfer import describe_fetch
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.scaling.service import is_managed
 from elasticluster.engine.storage.scratch import list_scratch_mounts
@@ -100,12 +101,13 @@ class Cleanup:
     def _delete_directory(self) -> int:
         """Delete the job's directory if that is safe, and return the number of other jobs."""
         state = self._state
-        keep = state.record.keep or (state.record.owns_cluster and bool(state.record.warnings))
-        reply = state.remote.call("clean", keep=keep, fetched=state.record.fetched)
+        run = state.record
+        keep = run.keep or bool(run.warnings and (run.owns_cluster or run.fetch))
+        reply = state.remote.call("clean", keep=keep, fetched=run.fetched, **describe_fetch(run))
         if reply["changed"]:  # by a follow-up job that has since ended
             state.save(phase="job")
-            state.save(phase="clean", fetched=state.fetch())
-            reply = state.remote.call("clean", keep=keep, fetched=state.record.fetched)
+            state.save(phase="clean", fetched=state.fetch().digest)
+            reply = state.remote.call("clean", keep=keep, fetched=state.record.fetched, **describe_fetch(run))
         location = flatten(f"{state.handle.name}:{reply['directory']}")
         if reply["error"]:
             state.warn(f"Could not delete the job's directory: {flatten(reply['error'])}")

@@ -16,12 +16,18 @@ from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
-from elasticluster.cluster._run.replies import FollowOn, Job, Progress, State, Summary
+from elasticluster.cluster._run.replies import FollowOn, Progress, State, Summary
+from elasticluster.cluster._run.tasks import (
+    TIMEOUTS,
+    WaitingTasks,
+    describe_failures,
+    describe_outside,
+    format_jobs,
+)
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.scaling.service import ServiceState, is_managed
 from elasticluster.exceptions import ClusterLocked, ReadinessError
 from elasticluster.naming import format_names
-from elasticluster.playbooks.run.follow_on import POSSIBLE
 
 Writer: TypeAlias = Callable[[bytes], object]
 
@@ -30,9 +36,6 @@ FAILED = 255
 
 _POLL_DELAY = 0.5  # seconds; the agent also waits for output
 _FOLLOW_ON_DELAY = 2.5  # seconds
-_MAX_LISTED = 10  # jobs per kind of warning
-_TIMEOUTS = {"blocked": 10, "stalled": 120, "unknown": OUTAGE_TIMEOUT}
-"""Seconds that a job may stay in each state."""
 _NO_JOBS = FollowOn(state={"state": "finished"}, jobs=[], spared=[], total=0, failed=[], outside=[])
 _LABELS = {
     "running": "is running",
@@ -59,6 +62,7 @@ class Follower:
     Attributes:
         outside: the other directories in which jobs ran, once :meth:`wait` has returned. One that is
             unknown is an empty string.
+        was_cancelled: whether the user has cancelled the run, once :meth:`wait` has returned.
     """
 
     def __init__(
@@ -73,6 +77,8 @@ class Follower:
         self._while_running = while_running
         self._writers = {"out": stdout, "err": stderr}
         self.outside: list[str] | None = None
+        self.was_cancelled = False
+        self._waiting = WaitingTasks(remote, self._explain_shortage)
         self._offsets: dict[str, int] = {}
         self._state, self._since = "", 0.0
         self._progress: object = None
@@ -103,7 +109,7 @@ class Follower:
             remote.while_stuck = lambda: self._scale_while_stuck(stack)
             yield stack
 
-    def wait(self) -> Outcome:
+    def wait(self, *, allow_failed_jobs: bool = False) -> Outcome:
         cancelled_by_user = self._cancelled
         with self.keep_scaling() as stack:
             if not self._state:
@@ -113,7 +119,16 @@ class Follower:
                 self._cancel_deadline = math.inf
             tree, stuck = self._wait_for_follow_on(stack) if lists_jobs else (_NO_JOBS, [])
         exit_code, error = self._summarize(summary, tree.get("error", ""))
-        warnings, directories = [*_describe_follow_on(tree), *stuck], summary["outside"]
+        self.was_cancelled = cancelled_by_user or tree.get("cancelled", False)
+        failures = [*describe_failures(tree["failed"])]
+        if allow_failed_jobs:
+            while failures:
+                self._report_once(failures.pop(0))
+        elif failures:
+            failures[-1] = (
+                f"{failures[-1].rstrip('.')}. If the script retries jobs, add `--allow-failed-jobs`."
+            )
+        warnings, directories = [*failures, *describe_outside(tree["outside"]), *stuck], summary["outside"]
         self.outside = [
             *dict.fromkeys((*directories, *(job.get("directory", "") for job in tree["outside"])))
         ]
@@ -138,6 +153,8 @@ class Follower:
             if self._state != "finished":
                 if obstacle := self._find_obstacle(reply["state"], reason):
                     self.cancel(f"it cannot start: {obstacle}", follow_on=False)
+                if self._state == "running" and not self._cancelled and "waiting" in reply:
+                    self._waiting.check(reply["waiting"])
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
 
@@ -151,16 +168,16 @@ class Follower:
             if self._state == "finished":
                 if spared := reply["spared"]:
                     self._report_once(
-                        f"Not cancelling {_format_jobs(spared)}, which may not belong to this run."
+                        f"Not cancelling {format_jobs(spared)}, which may not belong to this run."
                     )
                 return reply, []
             if new := [job for job in jobs if job not in announced]:
                 announced.update(new)
                 action = "Cancelling" if self._cancelled else "Waiting for"
-                self._report_once(f"{action} follow-on {_format_jobs(new)} …")
+                self._report_once(f"{action} follow-on {format_jobs(new)} …")
             if obstacle := self._find_obstacle(state, reason):
                 first = state.get("id", "")
-                stuck = f"Follow-on {_format_jobs(jobs)} cannot start and stayed in the queue."
+                stuck = f"Follow-on {format_jobs(jobs)} cannot start and stayed in the queue."
                 cause = f"Reason: {obstacle}" if jobs == [first] else f"Job {first}: {obstacle}"
                 return reply, [f"{stuck} {cause}"]
             for _ in range(round(_FOLLOW_ON_DELAY / _POLL_DELAY)):
@@ -205,23 +222,28 @@ class Follower:
         if self._state == "running":
             self._while_running()
         rebooting = state.get("nodes_down") and not self._scaler
-        timeout = OUTAGE_TIMEOUT if rebooting else _TIMEOUTS.get(self._state, math.inf)
+        timeout = OUTAGE_TIMEOUT if rebooting else TIMEOUTS.get(self._state, math.inf)
         if self._cancelled or now - self._since < timeout:
             return ""
         if self._state == "unknown":
             raise ReadinessError(f"The scheduler has not responded for {OUTAGE_TIMEOUT} s: {reason}")
         if self._scaler and self._state == "stalled":
-            self._require_working_service()
-            plan = self._scaler.status().plan
-            makes_room = plan.discard.keys() - plan.kept or plan.reopen
-            stuck = plan.waiting and not (plan.expects_nodes(time.time()) or makes_room)
+            reason = self._explain_shortage()
             # Check twice, because the scheduler may not have used a node that has just joined.
-            self._stuck_checks = self._stuck_checks + 1 if stuck else 0
+            self._stuck_checks = self._stuck_checks + 1 if reason else 0
             if self._stuck_checks <= 1:
                 self._since = now
                 return ""
-            reason = "; ".join([*(jobs.reason for jobs in plan.waiting), *plan.problems])
         return reason or "no node accepts it, although the cluster is idle. Check its resource requests"
+
+    def _explain_shortage(self) -> str:
+        """Return why the autoscaler adds no node for the queued jobs, or an empty string if it still may."""
+        self._require_working_service()
+        plan = (self._scaler or Autoscaler(self._remote.cluster)).status().plan
+        makes_room = plan.discard.keys() - plan.kept or plan.reopen
+        if not plan.waiting or plan.expects_nodes(time.time()) or makes_room:
+            return ""
+        return "; ".join([*(jobs.reason for jobs in plan.waiting), *plan.problems])
 
     def _require_working_service(self) -> None:
         """Stop waiting for a managed autoscaler that will not recover. The job stays in the queue."""
@@ -253,29 +275,3 @@ class Follower:
             if ". " not in cause:  # otherwise, it includes advice
                 error += ". Check the job's log files, if there are any among the results"
         return next(iter(failed.values()), FAILED if error else 0), error
-
-
-def _describe_follow_on(reply: FollowOn) -> Iterator[str]:
-    failed, outside = reply["failed"], reply["outside"]
-    for job in failed[:_MAX_LISTED]:
-        yield f"{_name_job(job)} failed: {job.get('error')}"
-    if rest := [job["id"] for job in failed[_MAX_LISTED:]]:
-        yield f"Follow-on {_format_jobs(rest)} also failed."
-    for job in outside[:_MAX_LISTED]:
-        if job.get("directory"):
-            yield flatten(f"{_name_job(job)} ran in {job['directory']}, whose files are not fetched.")
-        else:
-            yield f"{_name_job(job)} ended too quickly to see its directory, so files may be missing."
-    if rest := [job["id"] for job in outside[_MAX_LISTED:]]:
-        yield f"Files of follow-on {_format_jobs(rest)} may also be missing."
-
-
-def _name_job(job: Job) -> str:
-    name = f"{job['id']} ({job['name']})" if job.get("name") else job["id"]
-    return (
-        f"Job {name}, which may belong to this run," if job["origin"] == POSSIBLE else f"Follow-on job {name}"
-    )
-
-
-def _format_jobs(jobs: list[str]) -> str:
-    return f"job{'s' if len(jobs) > 1 else ''} {format_names(jobs)}"

@@ -72,6 +72,18 @@ def resolve_uploads(upload: str | os.PathLike[str] | Sequence[str | os.PathLike[
     return [*dict.fromkeys(map(resolve_path, paths))]
 
 
+def check_fetch(fetch: str | Sequence[str]) -> list[str]:
+    patterns = [fetch] if isinstance(fetch, str) else [*map(str, fetch)]
+    compile_patterns(patterns, "--fetch")
+    for pattern in patterns:
+        if ".." in Path(pattern).parts or pattern.startswith("~/") or not Path(pattern).name:
+            raise UsageError(
+                f"Invalid pattern {pattern!r} in `--fetch`; expected files in the job's directory.",
+                hint="For example: --fetch 'results/**'. To fetch everything, omit the option.",
+            )
+    return patterns
+
+
 def get_uploads(run: RunRecord) -> list[str]:
     return [run.upload, *run.extra_uploads] if run.upload else []
 
@@ -85,7 +97,7 @@ def list_upload(run: RunRecord, tell: Listener = ignore) -> dict[Entry, str]:
         if run.exclude:
             raise UsageError(
                 "`--exclude` has no effect without `--upload`.",
-                hint="It selects the files to upload. All new and changed files are fetched.",
+                hint="It selects the files to upload. To select the results, use `--fetch`.",
             )
         return {}
     ignore_files = IgnoreFiles(default=lambda path: bool(_EARLIER_RESULTS_RE.search(str(path))))

@@ -57,12 +57,20 @@ class Summary(TypedDict):
     error: Line
 
 
+class Waiting(TypedDict):
+    """The follow-on jobs that cannot start, and those that are queued while only the script is running."""
+
+    blocked: list[Line]
+    stalled: list[Line]
+
+
 class Progress(TypedDict):
     state: State
     output: dict[Annotated[str, _check_output_name], Annotated[bytes, _decode_base64]]
     outcome: Summary | None
     started: int
     lists_jobs: bool
+    waiting: NotRequired[Waiting]
 
 
 class Job(TypedDict):
@@ -79,14 +87,23 @@ class FollowOn(TypedDict):
     spared: list[Line]
     total: int
     error: NotRequired[Line]
+    cancelled: NotRequired[bool]
     failed: list[Job]
     outside: list[Job]
+
+
+class Rest(TypedDict):
+    count: int
+    size: int
+    paths: list[Line]
+    unmatched: list[Line]
 
 
 class Changes(TypedDict):
     entries: list[CheckedEntry]
     digest: str
     unreadable: dict[str, Line]
+    rest: NotRequired[Rest]
 
 
 class Digests(TypedDict):
@@ -108,6 +125,7 @@ REPLIES: Mapping[str, Json] = {
     "submit": Submitted,
     "cancel": Done,
     "follow": Progress,
+    "query": State,
     "follow_on": FollowOn,
     "list_changes": Changes,
     "hash": Digests,

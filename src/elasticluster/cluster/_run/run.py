@@ -20,6 +20,7 @@ from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower, Writer
 from elasticluster.cluster._run.inputs import (
+    check_fetch,
     check_results,
     list_upload,
     read_script,
@@ -43,7 +44,7 @@ from elasticluster.exceptions import (
     UnsupportedError,
     UsageError,
 )
-from elasticluster.model import RunRecord
+from elasticluster.model import Json, RunRecord
 from elasticluster.playbooks.limits.monitor import ENCODED_COMMAND
 
 _CANCELLED = "it was cancelled"
@@ -58,8 +59,8 @@ class RunResult:
         error: why the job did not run to completion, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: one message for each job that ran outside the working directory, each follow-on job that
-            failed or cannot start, and each node whose uploads a bucket refuses. If there are any, a cluster
-            that the run created is not destroyed.
+            failed or cannot start, each reason to keep unfetched files, and each node whose uploads a bucket
+            refuses. If there are any, a cluster that the run created is not destroyed.
     """
 
     exit_code: int
@@ -104,6 +105,8 @@ class Run:
         upload: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None = None,
         exclude: Sequence[str] = (),
         results: str | Path | None = None,
+        fetch: str | Sequence[str] = (),
+        allow_failed_jobs: bool = False,
         keep: bool = False,
     ) -> Self:
         """Validate a new run, without starting anything.
@@ -115,6 +118,8 @@ class Run:
             upload: one or more directories whose contents are copied to the job's working directory.
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
+            fetch: patterns in ``.gitignore`` syntax for the results to fetch; all of them by default.
+            allow_failed_jobs: only list the follow-on jobs that fail, as when the script retries them.
             keep: keep the cluster and the job's working directory.
 
         Raises:
@@ -139,6 +144,8 @@ class Run:
             extra_uploads=uploads[1:],
             exclude=[exclude] if isinstance(exclude, str) else [*exclude],
             results=resolve_path(results or Path("results", name)),
+            fetch=check_fetch(fetch),
+            allow_failed_jobs=allow_failed_jobs,
             owns_cluster=is_new,
             keep=keep,
         )
@@ -151,7 +158,14 @@ class Run:
 
     @classmethod
     def attach(
-        cls, cluster: Cluster, name: str = "", *, results: str | Path | None = None, keep: bool = False
+        cls,
+        cluster: Cluster,
+        name: str = "",
+        *,
+        results: str | Path | None = None,
+        fetch: str | Sequence[str] = (),
+        allow_failed_jobs: bool = False,
+        keep: bool = False,
     ) -> Self:
         """Load an unfinished run, optionally changing its options. A cluster's only run needs no `name`.
 
@@ -166,6 +180,11 @@ class Run:
             raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints))
         record = replace(matches[0], keep=keep or matches[0].keep)
         if record.phase not in ("clean", "stop"):  # otherwise, the results have been fetched
+            record = replace(
+                record,
+                fetch=check_fetch(fetch) or record.fetch,
+                allow_failed_jobs=allow_failed_jobs or record.allow_failed_jobs,
+            )
             if results and str(results) != record.results:  # a stored path is not expanded again
                 record = replace(record, results=resolve_path(results))
             check_results(record.results)
@@ -194,7 +213,12 @@ class Run:
                     self.cluster.reload()
                     options = state.record
                     current: Run = self.attach(
-                        self.cluster, self.name, results=options.results, keep=options.keep
+                        self.cluster,
+                        self.name,
+                        results=options.results,
+                        fetch=options.fetch,
+                        allow_failed_jobs=options.allow_failed_jobs,
+                        keep=options.keep,
                     )
                     state.record = current._state.record
                     state.is_connected = False
@@ -303,10 +327,11 @@ class Run:
         is_ours = record.limits.default_idle and record.timers.coordinator == self._state.remote.master
         return list_scratch_mounts(record) if is_ours and erases_scratch(self.cluster.cloud_provider) else []
 
-    def _describe_notification(self) -> dict[str, dict[str, str]]:
+    def _describe_notification(self) -> dict[str, Json]:
         """Return the argument of ``submit`` with which the master announces the end of the run."""
-        url, script = self.cluster.record.notify_url, Path(self._state.record.script).name
-        return {"notify": {"url": url, "cluster": self.cluster.name, "script": script}} if url else {}
+        url, run = self.cluster.record.notify_url, self._state.record
+        notify = {"url": url, "cluster": self.cluster.name, "script": Path(run.script).name}
+        return {"notify": {**notify, "allow_failed_jobs": run.allow_failed_jobs}} if url else {}
 
     def _describe_detached_cluster(self) -> None:
         powers_off = self._state.record.owns_cluster and self.cluster.record.limits.pause_when_idle
@@ -339,14 +364,17 @@ class Run:
         state = self._state
         if state.record.phase == "job":
             with self._cleanup.protect_on(WorkerLostError):
-                outcome = follower.wait()
+                outcome = follower.wait(allow_failed_jobs=state.record.allow_failed_jobs)
             level = "error" if outcome.error or outcome.exit_code else "info"
             state.log(outcome.error or f"the job exited with {outcome.exit_code}", level)
             self._cleanup.outside = follower.outside
             self._reload()
             with self._cleanup.protect_on(ElastiClusterError):
                 fetched = state.fetch()
-            state.save(phase="clean", **asdict(outcome), fetched=fetched)
+            failed = bool(outcome.exit_code or outcome.error)
+            doubts = fetched.list_doubts("was cancelled" if follower.was_cancelled else "failed" * failed)
+            outcome = replace(outcome, warnings=[*outcome.warnings, *doubts])
+            state.save(phase="clean", **asdict(outcome), fetched=fetched.digest)
         record = state.record
         if record.warnings:
             state.handle.block.note_missed_results()

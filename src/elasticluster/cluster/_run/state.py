@@ -11,7 +11,7 @@ from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._run.record import list_runs, store_run
 from elasticluster.cluster._run.remote import Remote
-from elasticluster.cluster._run.transfer import fetch_results
+from elasticluster.cluster._run.transfer import Fetched, fetch_results
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import RunRecord
@@ -54,11 +54,11 @@ class RunState:
         self.record = replace(self.record, **changes)
         store_run(self.handle, self.record)
 
-    def fetch(self) -> str:
+    def fetch(self) -> Fetched:
         self.is_fetching = True
-        digest = self.remote.retry(lambda: fetch_results(self.remote, self.record, self.handle.listener))
+        fetched = self.remote.retry(lambda: fetch_results(self.remote, self.record, self.handle.listener))
         self.is_fetching = False
-        return digest
+        return fetched
 
     def log(self, text: str, level: str = "info") -> None:
         Recorder(self.handle).record("command", f"run {self.record.name}: {text}", level=level)

@@ -4,21 +4,25 @@ from __future__ import annotations
 
 import filecmp
 import os
+import shlex
 import shutil
 import stat
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import IO
 
 from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import get_uploads, list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._run.replies import Rest
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import Meter, format_files
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import RunRecord
 from elasticluster.naming import format_names, printable
 from elasticluster.playbooks.run import agent
+from elasticluster.playbooks.run.selection import Rule
 from elasticluster.playbooks.run.tree import (
     Entry,
     SkippedError,
@@ -28,10 +32,34 @@ from elasticluster.playbooks.run.tree import (
     send_files,
 )
 from elasticluster.playbooks.run.workdir import digest
-from elasticluster.ssh.exclusions import format_failures, report_changes, report_paths
+from elasticluster.ssh.exclusions import compile_patterns, format_failures, report_changes, report_paths
 
 _PASSES = 2  # the second transfers what changed during the first
 _INCOMPLETE = "incomplete"  # matches no listing's digest, so the working directory is kept
+
+
+@dataclass(frozen=True, slots=True)
+class Fetched:
+    """The digest of the fetched files' listing, and what ``--fetch`` has left behind if it was given."""
+
+    digest: str
+    rest: Rest | None = None
+
+    def list_doubts(self, ending: str) -> list[str]:
+        """Return the reasons to keep the other files. `ending` is empty if the run has succeeded."""
+        if not self.rest:
+            return []
+        doubts = [
+            f"`--fetch {shlex.quote(pattern)}` matches no result." for pattern in self.rest["unmatched"]
+        ]
+        if ending and self.rest["count"]:
+            doubts.append(f"The run {ending}, so you may need the files that `--fetch` does not match.")
+        return doubts
+
+
+def describe_fetch(run: RunRecord) -> dict[str, list[Rule]]:
+    """Return the argument that restricts a request to the wanted results."""
+    return {"fetch": compile_patterns(run.fetch, "--fetch")} if run.fetch else {}
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
@@ -101,14 +129,14 @@ def _choose_script_path(run: RunRecord, listing: Mapping[Entry, str]) -> str:
     return f"script/{script.name}" if taken else f"work/{path}"
 
 
-def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
-    """Download the new and changed files, sync them to disk and return the digest of their listing."""
+def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> Fetched:
+    """Download the new and changed files that are wanted, and sync them to disk."""
     staging = Path(run.results, f".{run.name}.partial")
     skipped: dict[str, str] = {}
     seen: list[str] = []
     try:
         for _ in range(_PASSES):
-            listing = remote.request("list_changes", {})
+            listing = remote.request("list_changes", describe_fetch(run))
             changes = listing["entries"]
             # Flat names cannot collide on a case-insensitive file system.
             staged = {entry: staging / digest(entry) for entry in changes if not is_special(entry)}
@@ -126,18 +154,21 @@ def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> str:
             f"Cannot save the results in {run.results}: {error}",
             hint="Fix that, or add `--results DIRECTORY` to the command below.",
         ) from error
-    _report_results(changes, tell)
+    _report_results(changes, listing.get("rest"), tell)
     remaining = {entry.path for entry in changes}
     changing = [path for path, reason in skipped.items() if not reason]
     report_changes([path for path in dict.fromkeys(seen) if path not in remaining], changing, tell)
     _report_unreadable(run, skipped, listing["unreadable"], tell)
-    return _INCOMPLETE if skipped else str(listing["digest"])
+    return Fetched(_INCOMPLETE if skipped else listing["digest"], listing.get("rest"))
 
 
-def _report_results(changes: Sequence[Entry], tell: Listener) -> None:
+def _report_results(changes: Sequence[Entry], rest: Rest | None, tell: Listener) -> None:
     special = [entry.path for entry in changes if is_special(entry)]
     report_paths(Warned, "Sockets, named pipes and devices are not fetched", special, tell)
-    if len(special) == len(changes):
+    if rest and rest["count"]:
+        left = format_files(rest["count"], rest["size"])
+        report_paths(Notice, f"Left behind {left} that `--fetch` does not match", rest["paths"], tell)
+    elif len(special) == len(changes):
         tell(Notice("The job created no files in its working directory."))
     links = [entry.path for entry in changes if _is_external_link(entry)]
     report_paths(Warned, "These results are links to files that were not fetched", links, tell)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import logging
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
@@ -67,6 +67,7 @@ class Workflow(ABC, Generic[_PlanT]):
     Attributes:
         log_path: the log that :meth:`apply` wrote, unless it was deleted with the cluster.
         change_flavors: whether the user has confirmed the flavor changes in :attr:`edits`.
+        overrides: the values to store instead of the cluster's overrides, if any.
     """
 
     scope: Scope
@@ -78,12 +79,14 @@ class Workflow(ABC, Generic[_PlanT]):
         self.options = options or StartOptions()
         self.log_path: Path | None = None
         self.change_flavors = False
+        self.overrides: Mapping[str, str] = {}
         self._applies_edits = apply_edits and not handle.providers.supplied
 
     @cached_property
     def edits(self) -> Edits:
         """The cluster's differences from its template."""
-        return plan_edits(self.handle, self._template_source, self.scope, full_setup=self._is_full_setup)
+        source, full_setup = self._template_source, self._is_full_setup
+        return plan_edits(self.handle, source, self.scope, full_setup=full_setup, overrides=self.overrides)
 
     @property
     def _template_source(self) -> TemplateSource | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from elasticluster._settings.masking import format_overrides
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._workflows.edits import Edits, Scope, is_flavor_edit
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
@@ -55,7 +56,7 @@ class EditReport:
                 self._skip(line, Remedy("To apply to all nodes", (setup,)))
 
     def format(self) -> str:
-        """Return the report, which is empty if there are no edits."""
+        """Return the report, which is empty if there are no edits or overrides."""
         lines = ["To be applied if this command succeeds:"] if self.applied else []
         lines += [f"  {line}" for line in self.applied]
         lines += ["Not applied:"] if self.skipped else []
@@ -64,6 +65,8 @@ class EditReport:
             if remedy:
                 commands = " && ".join(str(CommandLine(*words)) for words in remedy.commands)
                 lines.append(f"    {remedy.text}: {commands}")
+        if self._edits.template and (overrides := self._record.overrides):
+            lines.append(f"Overridden until `start --set` changes them: {format_overrides(overrides)}")
         heading = f"Cluster `{self._record.name}` differs from template `{self._record.template}`."
         return "\n".join([heading, *lines]) if lines else ""
 
@@ -160,7 +163,8 @@ class EditReport:
             return Remedy(replacing, (("resize", "-t", record.template, *counts, record.name),))
         if is_flavor and self._can_pause_for_flavors():
             return self._suggest_pause()
-        recreate = ("stop", record.name), ("start", record.template, "-n", record.name)
+        overrides = (f"--set={name}={value}" for name, value in record.overrides.items())
+        recreate = ("stop", record.name), ("start", record.template, "-n", record.name, *overrides)
         if record.uses_existing_hosts:
             return Remedy("To apply, ending all jobs", recreate)
         return Remedy("To apply, destroying the cluster and all data that is not on a volume", recreate)

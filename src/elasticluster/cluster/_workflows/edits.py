@@ -64,12 +64,18 @@ class Edits:
 
 
 def plan_edits(
-    handle: Handle, creator: TemplateSource | None, scope: Scope, *, full_setup: bool = True
+    handle: Handle,
+    creator: TemplateSource | None,
+    scope: Scope,
+    *,
+    full_setup: bool = True,
+    overrides: Mapping[str, str] | None = None,
 ) -> Edits:
     """Compare a cluster with its template, without changing either.
 
     Args:
         full_setup: whether the workflow runs every setup task. A resize never does on all nodes.
+        overrides: replaces the cluster's overrides.
 
     Raises:
         ConfigurationError: the template is invalid.
@@ -78,9 +84,11 @@ def plan_edits(
     record = handle.record
     if creator is None or record.template not in creator.configuration.template_names():
         return Edits(draft=Draft(handle))
+    overrides = overrides or record.overrides
+    creator = creator.with_overrides(record.template, overrides)
     template = _keep_idle_limit(record, creator.load_template(record.template))
     clouds.reject_cloud_change(record, template.cloud)
-    merged = merge_template(record, template)
+    merged = replace(merge_template(record, template), overrides=overrides)
     kept = merged if full_setup and not scope.resizes else _defer_edits(merged, record, scope)
     draft = Draft(handle, kept, template.cloud)
     secrets = {*clouds.secret_names(template.cloud), *creator.configuration.secret_names(template.name)}

@@ -42,7 +42,10 @@ class ClusterSource(Protocol):
     """The subset of :class:`elasticluster.conf.Creator` that finds or creates the cluster to start."""
 
     def load_cluster(self, cluster_name: str) -> Cluster: ...
-    def create_cluster(self, template: str, name: str, *, counts: Mapping[str, int]) -> Cluster: ...
+    def check_overrides(self, template: str, overrides: Mapping[str, object]) -> dict[str, str]: ...
+    def create_cluster(
+        self, template: str, name: str, *, counts: Mapping[str, int], overrides: Mapping[str, object] | None
+    ) -> Cluster: ...
 
 
 class Start(BringUp):
@@ -71,6 +74,7 @@ class Start(BringUp):
         name: str | None = None,
         *,
         counts: Mapping[str, int] | None = None,
+        overrides: Mapping[str, object] | None = None,
         options: StartOptions | None = None,
     ) -> Self:
         """Return the workflow for the stored cluster `name`, or for a new one if there is none.
@@ -79,6 +83,7 @@ class Start(BringUp):
             name: defaults to the template's name.
             counts: overrides the template's node counts. For a stored cluster, only the floors of elastic
                 kinds may differ from its size.
+            overrides: values that replace the template's. A stored cluster keeps its other overrides.
 
         Raises:
             ClusterConflict: the stored cluster uses another template.
@@ -89,11 +94,14 @@ class Start(BringUp):
         except ClusterNotFound:
             cluster = None
         if cluster is None:
-            return cls(Handle.of(creator.create_cluster(template, name, counts=counts)), options)
+            cluster = creator.create_cluster(template, name, counts=counts, overrides=overrides)
+            return cls(Handle.of(cluster), options)
         if cluster.template != template:
             raise build_template_conflict(name, template, cluster.template)
         workflow = cls(Handle.of(cluster), options)
         workflow._counts = counts
+        if overrides:
+            workflow.overrides = creator.check_overrides(template, {**cluster.record.overrides, **overrides})
         return workflow
 
     def plan(self, *, dry_run: bool = False) -> Plan:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from elasticluster._util.hints import CommandLine, suggest_start
+from elasticluster._util.hints import CommandLine, suggest_raising
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration, parse_duration
 from elasticluster.engine.limits.ledger import HOUR, estimate_cost, sum_charged
@@ -113,6 +113,5 @@ def check_budget(cluster: ClusterRecord, now: float, *, growing: bool = False) -
     raise LimitError(
         f"The budget of cluster '{cluster.name}' {problem}. It has spent {cost.accuracy} "
         f"{spent} of {format_amount(cluster.limits.budget, cost.currency)}.",
-        hint=f"Raise `budget` in [cluster/{cluster.template}] (restore that template if it is missing), "
-        f"then run: {suggest_start(cluster.template, cluster.name)}",
+        hint=f"{suggest_raising(cluster, 'budget')}\nIf the template is missing, restore it first.",
     )

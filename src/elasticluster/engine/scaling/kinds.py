@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from elasticluster._util.hints import suggest_start
+from elasticluster._util.hints import suggest_raising, suggest_start
 from elasticluster.engine.plan import plan_start
 from elasticluster.exceptions import UsageError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, KindHistory, NodeRecord, NodeState
@@ -77,7 +77,6 @@ def check_bounds(cluster: ClusterRecord, add: Mapping[str, int], leaving: Collec
     removed = [node for node in cluster.nodes if node.name in leaving]
     remove = Counter(node.kind for node in removed)
     removed_first = Counter(node.kind for node in removed if node.state is NodeState.DOWN)
-    apply = f"in the template and run: {suggest_start(cluster.template, cluster.name)}"
     for kind, limits in cluster.elastic.items():
         peak = len(cluster.of_kind(kind)) - removed_first[kind] + add.get(kind, 0)
         final = counts[kind] + add.get(kind, 0) - remove[kind]
@@ -85,7 +84,7 @@ def check_bounds(cluster: ClusterRecord, add: Mapping[str, int], leaving: Collec
             order = "Nodes are added before others are removed. " if remove.get(kind) else ""
             raise UsageError(
                 f"Cluster '{cluster.name}' would have {peak} {kind} nodes; the maximum is {limits.maximum}.",
-                hint=f"{order}Raise `{kind}_nodes_max` {apply}",
+                hint=order + suggest_raising(cluster, f"{kind}_nodes_max"),
             )
         if final < min(limits.floor, counts[kind]):
             lower = suggest_start(cluster.template, cluster.name, "--nodes", f"{final}:{kind}")

@@ -137,7 +137,8 @@ class Agent:
             poll(lambda: not self._watcher.exists(), delay)
         if notify and ((job := self._load("job")).get("finished") or job.get("error")):
             failed = JobTree(self.work, job["id"], self._load("jobs")).summarize()["failed"]
-            announce_end(self.root, summarize(self.tasks, job.get("error", "")), len(failed), **notify)
+            count = 0 if notify.pop("allow_failed_jobs", False) else len(failed)
+            announce_end(self.root, summarize(self.tasks, job.get("error", "")), count, **notify)
 
     def cancel(self, reason: str, *, follow_on: bool = False) -> None:
         """Cancel the job. With `follow_on`, also cancel the jobs that it has submitted or will submit."""
@@ -165,7 +166,15 @@ class Agent:
         )
         outcome = summarize(self.tasks, job["error"]) if finished and not chunks else None
         started, lists_jobs = len(list(self.tasks.glob("*.json"))), bool(outcome) and self._lists_jobs()
-        reply(state=state, output=chunks, outcome=outcome, started=started, lists_jobs=lists_jobs)
+        waiting = JobTree(self.work, job.get("id", ""), self._load("jobs")).list_waiting()  # from the watcher
+        reply(
+            state=state,
+            output=chunks,
+            outcome=outcome,
+            started=started,
+            lists_jobs=lists_jobs,
+            waiting=waiting,
+        )
 
     def follow_on(self, *, cancel: bool = False) -> None:
         """Reply with the follow-on jobs' combined state and their outcome so far, once the job has ended."""
@@ -191,12 +200,16 @@ class Agent:
             jobs=[job["id"] for job in awaited],
             spared=[job["id"] for job in unfinished if cancel and job["origin"] != CERTAIN],
             total=len(follow_on),
+            cancelled=cancel,
             error=tree.get_first_error(),
             **tree.summarize(),
         )
 
-    def list_changes(self) -> None:
-        reply(**self._files.list_changes())
+    def query(self, job: str) -> None:
+        reply(**self._query_state({"id": job}))
+
+    def list_changes(self, fetch: Sequence[Any] = ()) -> None:
+        reply(**self._files.list_changes(fetch))
 
     def hash(self, files: list[tuple[str, int]]) -> None:
         reply(digests=self._files.hash(files))
@@ -205,7 +218,7 @@ class Agent:
         reply()
         self._files.send(ranges)
 
-    def clean(self, *, keep: bool, fetched: str = "") -> None:
+    def clean(self, *, keep: bool, fetched: str = "", fetch: Sequence[Any] = ()) -> None:
         """Delete the run's directory, unless other jobs use it or its digest is no longer `fetched`."""
         directories = self._call("list")["directories"]
         in_use = any(self.root in Path(path).parents for path in directories)
@@ -218,7 +231,7 @@ class Agent:
             others = len(
                 tree.list_unfinished(NEARBY, POSSIBLE, FOREIGN)
             )  # the run's own jobs can never start
-        changed = bool(fetched) and not in_use and self._files.has_changed(fetched)
+        changed = bool(fetched) and not in_use and self._files.has_changed(fetched, fetch)
         keep, error = keep or in_use or changed, ""
         if not keep:
             with contextlib.suppress(OSError):  # a partial deletion must not look like a change

@@ -111,6 +111,17 @@ class JobTree:
     def list_unfinished(self, *origins: str) -> list[Job]:
         return [job for job in self.jobs.values() if job["state"] != "finished" and job["origin"] in origins]
 
+    def list_waiting(self) -> dict[str, list[str]]:
+        """Return the run's jobs that cannot start, and those that wait although no other job is running."""
+        others = [job for job in self.jobs.values() if job["id"] != self._first]
+        ours = [job for job in others if job["origin"] == CERTAIN]
+        is_idle = all(job["state"] != "running" for job in others)
+        queued = (job for job in ours if job["state"] in ("queued", "stalled") and not job["after"])
+        return {
+            "blocked": [job["id"] for job in ours if job["state"] == "blocked"],
+            "stalled": [job["id"] for job in queued] if is_idle else [],
+        }
+
     def list_cancellable(self) -> list[Job]:
         """Return the follow-on jobs to cancel, newest first, since the end of a job may start later ones."""
         return [job for job in reversed(self.list_unfinished(CERTAIN)) if job["id"] != self._first]

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import run
+from elasticluster.playbooks.run.submit import MARKER
 
 OUTPUT_LIMIT = 8 << 20  # bytes per reply
 PREFIXES = ("BSUB", "COBALT", "CONDOR", "FLUX", "HQ", "MSUB", "OAR", "PBS", "PJM", "SBATCH")
@@ -80,7 +81,10 @@ def install_script(
     settings = {
         "script": path,
         "argv0": f"-{Path(shell).name}" if Path(shell).name in (login_shells or ()) else interpreter[0],
-        "environment": {"SHELL": shell} if shell and login_shells is not None else {},
+        "environment": {
+            MARKER: str(root / "work"),
+            **({"SHELL": shell} if shell and login_shells is not None else {}),
+        },
     }
     # The wrapper's name is a job name that every scheduler accepts.
     name = re.sub(r"^(?![A-Za-z])", "job", re.sub(r"[^A-Za-z0-9_.-]", "_", Path(path).name))[:60]

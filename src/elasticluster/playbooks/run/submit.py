@@ -14,6 +14,7 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import run
 
+MARKER = "ELASTICLUSTER_RUN"  # the variable that a script passes on to its jobs: its working directory
 SHARED = Path("/home")
 LARGER_CLUSTER = "Request less, or give the template a larger `flavor` or more workers."
 

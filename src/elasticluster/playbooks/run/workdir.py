@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.nodelib import run
+from elasticluster.playbooks.run.fetching import Wanted
 from elasticluster.playbooks.run.tree import Entry, SkippedError, hash_files, receive_chunks, scan, send_files
 
 
@@ -60,17 +61,30 @@ class WorkingDirectory:
             path.chmod(stat.S_IMODE(entry.mode))
             os.utime(path, ns=(entry.mtime, entry.mtime))
 
-    def list_changes(self) -> dict[str, Any]:
+    def list_changes(self, fetch: Sequence[Any] = ()) -> dict[str, Any]:
+        """List the new and changed files, or only those that the compiled patterns `fetch` match."""
         unreadable = ("!", "-type", "l", "(", "!", "-readable", "-o", "-type", "d", "!", "-executable", ")")
         repair = 'chmod u+rX "$0" || sudo -n chmod a+rX "$0"'  # the run's directory is private
         run("find", str(self._path), *unreadable, "-exec", "sh", "-c", repair, "{}", ";", timeout=600)
         unreadable_results: dict[str, str] = {}
-        entries = self._find_changes(unreadable_results)
-        return {"entries": entries, "digest": self._digest(entries), "unreadable": unreadable_results}
+        wanted = Wanted(self._path, fetch)
+        changes = self._find_changes(unreadable_results)
+        entries = wanted.select(changes)
+        return {
+            "entries": entries,
+            "digest": self._digest(entries),
+            "unreadable": {
+                os.path.realpath(self._path / name): reason
+                for name, reason in unreadable_results.items()
+                if wanted(name)
+            },
+            **wanted.describe_rest(changes, entries),
+        }
 
-    def has_changed(self, fetched: str) -> bool:
+    def has_changed(self, fetched: str, fetch: Sequence[Any] = ()) -> bool:
         """Return whether the results differ from those for which `list_changes` gave the digest `fetched`."""
-        return self._path.exists() and self._digest(self._find_changes({})) != fetched
+        wanted = Wanted(self._path, fetch)
+        return self._path.exists() and self._digest(wanted.select(self._find_changes({}))) != fetched
 
     def hash(self, files: list[Any]) -> list[str]:
         return hash_files((self._path / path, size) for path, size in files)
@@ -107,7 +121,7 @@ class WorkingDirectory:
             if info.st_ctime_ns < since or not (is_file or stat.S_ISDIR(info.st_mode)):
                 continue
             if not os.access(path, os.R_OK if is_file else os.R_OK | os.X_OK):
-                unreadable[os.path.realpath(path)] = os.strerror(errno.EACCES)
+                unreadable[name] = os.strerror(errno.EACCES)
             elif is_file:
                 yield Entry(name, info.st_mode, info.st_size, info.st_mtime_ns, "")
 

@@ -3,6 +3,7 @@ slurm_packages: []
 slurm_cluster_name: elasticluster
 slurm_partition: main
 slurm_partitions: {}
+slurm_drivers: false
 slurm_features: []
 slurm_master: "{{ elasticluster.groups.slurm_master | first }}"
 slurm_workers: "{{ elasticluster.groups.slurm_worker }}"

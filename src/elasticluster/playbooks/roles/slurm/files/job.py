@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection
 from typing import Any
 
 from elasticluster.playbooks.nodelib import output, report, run
+from elasticluster.playbooks.roles.slurm.files.drivers import PARENT
 from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
     ENDED,
@@ -25,6 +26,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     query_jobs,
 )
 from elasticluster.playbooks.roles.slurm.files.submission import describe, submit
+from elasticluster.playbooks.run.submit import MARKER
 
 PERMANENT_RE = re.compile(f"{STUCK_RE.pattern}|[Hh]eld")
 ADVICE = {
@@ -39,7 +41,7 @@ ADVICE = {
 }
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
-PARENT_RE = r"^(SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT)=[0-9]+$"
+ORIGIN_RE = rf"^((SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT|{PARENT})=[0-9]+$|{MARKER}=/)"
 ORIGIN_FIELDS = ("AllocNodes", "BatchHost", "SubmitTime", "StartTime", "EndTime", "WorkDir")
 SUDO = ("sudo", "-n") if os.getuid() else ()
 
@@ -72,20 +74,24 @@ def report_state(job: str) -> None:
         report(state=state, nodes_down=down, jobs=len(jobs), reason=", ".join(reasons))
 
 
-def query_parents(jobs: Collection[str]) -> dict[str, list[str]]:
-    """Return the jobs from which each job was submitted.
+def query_origins(jobs: Collection[str]) -> tuple[dict[str, list[str]], dict[str, str]]:
+    """Return the jobs from which each job was submitted, and the run's marker in its environment.
 
     sbatch passes on Slurm's own variables even with ``--export=NONE``, but only the controller's state
     directory shows a job's environment. Without access to it, no parents are found.
     """
     parents: dict[str, list[str]] = {}
+    tags: dict[str, str] = {}
     if jobs:
         state = query_config().get("StateSaveLocation", "")
         paths = "\0".join(f"{state}/hash.{job[-1]}/job.{job}/environment" for job in jobs)
-        found = run(*SUDO, "xargs", "-0", "grep", "-aHzsE", PARENT_RE, stdin=paths, timeout=60).stdout
-        for job, parent in re.findall(r"/job\.(\d+)/environment:\w+=(\d+)", found):
-            parents.setdefault(job, []).append(parent)
-    return parents
+        found = run(*SUDO, "xargs", "-0", "grep", "-aHzsE", ORIGIN_RE, stdin=paths, timeout=60).stdout
+        for job, name, value in re.findall(r"/job\.(\d+)/environment:(\w+)=([^\0]*)", found):
+            if name == MARKER:
+                tags[job] = value
+            else:
+                parents.setdefault(job, []).append(value)
+    return parents, tags
 
 
 @functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
@@ -182,7 +188,7 @@ def report_jobs(first: str) -> None:
     for row in sorted(rows, key=lambda row: int(row["ArrayJobID"])):
         if names.get(row["ArrayJobID"]) != CHECK_JOB:
             groups.setdefault(row["ArrayJobID"], []).append(row)
-    parents = query_parents([job for job in groups.keys() - classified if int(job) > int(first)])
+    parents, tags = query_origins([job for job in groups.keys() - classified if int(job) > int(first)])
     jobs: list[dict[str, Any]] = []
     explained = 0
     for job, tasks in groups.items():
@@ -208,6 +214,7 @@ def report_jobs(first: str) -> None:
                 "error": error,
                 "directory": tasks[0]["WorkDir"],
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
+                "tag": tags.get(job, ""),
                 "missed": bool(guessed),
                 "after": sorted(set(after)),
                 **describe_end(job, tasks, failed),

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import report
 from elasticluster.playbooks.roles.slurm.files.advice import advise
+from elasticluster.playbooks.roles.slurm.files.drivers import DRIVER_PROLOGUE, place_driver
 from elasticluster.playbooks.roles.slurm.files.query import query
 from elasticluster.playbooks.run.submit import (
     prepare_log,
@@ -28,7 +29,7 @@ CREATES_LOG_DIRECTORIES = (23, 2)
 
 
 def describe() -> None:
-    report(directives=["#SBATCH", "#PBS"], prologue=PROLOGUE)
+    report(directives=["#SBATCH", "#PBS"], prologue=PROLOGUE + DRIVER_PROLOGUE)
 
 
 def find_option(words: list[str], short: str, long: str = "") -> str:
@@ -74,6 +75,8 @@ def submit(wrapper: str) -> None:
             words = split_directives(header, "#SBATCH")
             prepare_slurm_logs(words, Path(script).name)
             command = ["sbatch", "--parsable", "--ignore-pbs"]
+            if not find_option(words, "-a", "--array"):
+                command += place_driver(script, find_option(words, "-p", "--partition"))
         elif Path("/usr/local/libexec/pbs-job").exists():
             words = split_directives(map(str.lstrip, header), "#PBS")
             prepare_pbs_logs(words, Path(script).name)

@@ -16,6 +16,7 @@ _PART_RE = re.compile(r"(?:[^,\[]|\[[^]]*\])+")  # one hostlist entry, up to a c
 _PIECE_RE = re.compile(r"\[([^]]*)\]|([^\[]+)")
 _RANGE_RE = re.compile(r"([0-9]+)(?:-([0-9]+))?")
 _ALL = "ALL"
+_DRIVERS = "drivers"
 
 
 def partition_table(
@@ -52,6 +53,30 @@ def partition_table(
             table[name] = defaults | {canonical.get(key.lower(), key): options[key] for key in options}
             table[name]["Nodes"] = _filter_existing(table[name]["Nodes"], kinds, workers, hostvars) or None
     return table
+
+
+def with_drivers(
+    partitions: Mapping[str, Options], controller: Options | None, kinds: Collection[str]
+) -> Mapping[str, Options]:
+    """Move the controller, given its entry in the worker table, into a partition for the scripts of `run`.
+
+    They mostly wait for their jobs, so they share its cores and do not reserve memory.
+    """
+    if not controller:
+        return partitions
+    others = [kind for kind in kinds if kind != controller["kind"]]
+    table = {
+        name: {**options, "Nodes": others} if options["Nodes"] == [_ALL] else options
+        for name, options in partitions.items()
+        if name != controller["kind"]
+    }
+    given = table.get(_DRIVERS, {"MaxTime": "INFINITE", "State": "UP"})
+    shared = {
+        "OverSubscribe": "FORCE:8",
+        "SelectTypeParameters": "CR_Core",
+        "DefMemPerCPU": controller["share"],
+    }
+    return table | {_DRIVERS: {**shared, **given, "Nodes": [controller["options"]["NodeName"]]}}
 
 
 def _has_default(overrides: Mapping[str, Options | None]) -> bool:
@@ -323,6 +348,7 @@ class FilterModule:
             "slurm_node_sets": node_sets,
             "slurm_partition_table": partition_table,
             "slurm_warnings": warnings,
+            "slurm_with_drivers": with_drivers,
             "slurm_without_addresses": without_addresses,
             "slurm_worker_table": worker_table,
         }

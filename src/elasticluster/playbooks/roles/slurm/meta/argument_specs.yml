@@ -37,6 +37,12 @@ argument_specs:
             that do not currently exist are skipped.
           - Partitions and worker kinds cannot be named C(default) or C(all). C(null) removes an option or a whole
             partition. A partition with C(Default=YES) replaces O(slurm_partition) as the default.
+      slurm_drivers:
+        type: bool
+        default: false
+        description:
+          - Reserves the controller for the scripts of C(run), in the partition C(drivers), which up to eight of them
+            share on each core. It takes effect if the controller is a worker and there is another worker kind.
       slurm_features:
         type: list
         elements: str

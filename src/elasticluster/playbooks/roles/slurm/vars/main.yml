@@ -43,7 +43,12 @@ slurm_database: "{{ slurm_dbd_conf | slurm_option('StorageLoc', 'slurm_acct_db')
 
 # Include worker kinds that have no nodes, so that their pending jobs survive.
 slurm_kinds: "{{ elasticluster.kinds | dict2items | selectattr('value', 'contains', 'slurm_worker') | map(attribute='key') }}"
-slurm_all_partitions: "{{ slurm_partitions | slurm_partition_table(slurm_partition, slurm_kinds, slurm_workers, hostvars, slurm_elastic) }}"
+slurm_driver_kind: >-
+  {{ elasticluster.nodes[slurm_master].kind
+     if slurm_drivers | bool and slurm_master in slurm_workers and slurm_kinds | length > 1 else "" }}
+slurm_all_partitions: >-
+  {{ slurm_partitions | slurm_partition_table(slurm_partition, slurm_kinds, slurm_workers, hostvars, slurm_elastic)
+     | slurm_with_drivers(slurm_worker_table[slurm_master] if slurm_driver_kind else none, slurm_kinds) }}
 
 # The worker kinds that autoscale.
 slurm_elastic: "{{ (elasticluster.elastic | default({})).values() | selectattr('groups', 'contains', 'slurm_worker') | list }}"

@@ -1,0 +1,183 @@
+"""Pipelines under `run`, on the bundled `workflow` template. `test_examples.py` runs the documented one."""
+
+import json
+import shutil
+import signal
+from pathlib import Path
+
+import pytest
+from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.pipelines import use_local_packages
+from tests.support.e2e.runs import assert_nothing_left, list_files, run_until
+from tests.support.paths import ROOT
+
+from elasticluster import JsonRepository
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+OPTIONS = [
+    "pipeline.sh",
+    "--upload",
+    ".",
+    "--fetch",
+    "results/**",
+    "--allow-failed-jobs",
+    "--results",
+    "../out",
+]
+PYTHON_SCRIPT = """#!/bin/bash
+set -eu
+python3 -m venv ~/venv
+~/venv/bin/pip install --quiet {package}
+mkdir work results
+exec ~/venv/bin/python driver.py "$@"
+"""
+TASK = """
+import os, pathlib, socket, sys, time
+
+def task(number):
+    if number == 2 and not os.path.exists("work/failed-once"):
+        os.mkdir("work/failed-once")
+        os._exit(1)
+    time.sleep(DELAY)
+    pathlib.Path(f"work/{number}.txt").write_text("intermediate")
+    return socket.gethostname()
+
+COUNT, DELAY = int(sys.argv[1]), float(sys.argv[2])
+"""
+REPORT = """
+pathlib.Path("results/hosts.txt").write_text(" ".join([socket.gethostname(), *hosts]))
+"""
+SUBMITIT = """
+import submitit
+
+executor = submitit.SlurmExecutor("work/logs")
+executor.update_parameters(mem="300M", time=30)
+jobs = executor.map_array(task, range(COUNT))
+hosts = [(executor.submit(task, n) if job.exception() else job).result() for n, job in enumerate(jobs)]
+"""
+DASK = """
+import dask_jobqueue, distributed
+
+with dask_jobqueue.SLURMCluster(cores=1, memory="800MB", nanny=False, log_directory="work") as cluster:
+    cluster.scale(jobs=2)
+    with distributed.Client(cluster) as client:
+        hosts = client.gather(client.map(task, range(COUNT)))
+"""
+# Nextflow's Slurm executor submits wrappers from hashed directories, and publishes absolute links to them.
+NEXTFLOW = """#!/bin/bash
+set -eu
+mkdir -p work/ab/cdef results
+cd work/ab/cdef
+cat >.command.run <<END
+#!/bin/bash
+#SBATCH -J nf-task
+#SBATCH -o $PWD/.command.log
+#SBATCH --no-requeue
+#SBATCH --signal B:USR2@30
+mkdir index; hostname | tee host.txt >index/part; echo 0 >.exitcode
+END
+sbatch .command.run
+until [ -e .exitcode ]; do sleep 1; done
+ln -s "$PWD/host.txt" "$PWD/index" ../../../results
+srun hostname >../../../results/srun.txt
+"""
+DRIVERS = {"submitit": SUBMITIT, "dask-jobqueue": DASK}
+
+
+@pytest.fixture
+def user(new_user, engine, monkeypatch):
+    user = new_user("pipeline")
+    use_local_packages(user, engine)
+    monkeypatch.chdir(shutil.copytree(ROOT / "examples/pipeline", user.home / "project"))
+    yield user
+    for name in list_clusters(user):
+        user.run("stop", "--yes", "--force", name)
+
+
+def list_clusters(user):
+    return JsonRepository(str(user.home / ".elasticluster/storage")).store.names()
+
+
+def write_driver(driver):
+    if driver == "snakemake":
+        shutil.copy(ROOT / "examples/pipeline/pipeline.sh", ".")
+    else:
+        Path("pipeline.sh").write_text(PYTHON_SCRIPT.format(package=driver))
+        Path("driver.py").write_text(TASK + DRIVERS[driver] + REPORT)
+
+
+def check_hosts(count):
+    assert list_files("../out") == ["results/hosts.txt"]
+    driver, *tasks = Path("../out/results/hosts.txt").read_text().split()
+    assert (driver, [host[:-3] for host in tasks]) == ("frontend001", ["compute"] * count)
+
+
+@pytest.mark.parametrize("driver", DRIVERS)
+def test_python_driver_runs_200_tasks_on_workers_and_leaves_nothing(user, engine, driver):
+    write_driver(driver)
+    done = user.run("run", "workflow", *OPTIONS, "--", "200", "0", timeout=3000)
+    assert (done.returncode, "WARNING: " in done.stderr) == (0, False), done.stderr
+    assert ("failed: " in done.stderr, "Left behind" in done.stderr) == (True, True), done.stderr
+    check_hosts(200)
+    assert_nothing_left(user, engine)
+
+
+@pytest.mark.parametrize("driver", ["snakemake", *DRIVERS])
+def test_detached_pipeline_completes_without_a_client_and_remembers_its_options(user, engine, driver):
+    write_driver(driver)
+    sizes = ["--set", "compute.flavor=2cpu-2ram", "--set", "compute_nodes_max=1"]
+    name = user.ok("run", "workflow", *OPTIONS, *sizes, "--detach", "--", "4", "0").strip()
+    wait_for(lambda: user.ssh("squeue --noheader", name) == "", 900)
+    assert user.ssh("sinfo --noheader --partition=main --format='%D %c'", name) == "1 2\n"
+    overrides = json.loads(user.run("status", "--json", name).stdout)["overrides"]
+    assert overrides == {"compute.flavor": "2cpu-2ram", "compute_nodes_max": "1"}
+    done = user.run("run", "--attach", name)
+    assert (done.returncode, "failed: " in done.stderr) == (0, True), done.stderr
+    if driver == "snakemake":
+        assert list_files("../out") == ["results/pi.txt"]
+    else:
+        check_hosts(4)
+    assert_nothing_left(user, engine)
+
+
+def test_drivers_share_a_cluster_and_ctrl_c_cancels_only_its_own_jobs(user):
+    def list_queue():
+        return sorted(user.ssh("squeue --noheader --format=%j", "workflow").split())
+
+    user.ok("start", "workflow", "--set", "compute_nodes_max=1")
+    Path("other.sh").write_text("sbatch --hold --job-name=other --wrap true; sleep 3000")
+    with run_until(
+        user, "cannot start, and the script may be waiting", "--on", "workflow", "other.sh"
+    ) as other:
+        for driver in ("snakemake", *DRIVERS):
+            write_driver(driver)
+            with run_until(user, "is running", "--on", "workflow", *OPTIONS, "--", "200", "600") as process:
+                wait_for(lambda: user.ssh("squeue -h --partition=main --states=running", "workflow"), 600)
+                process.send_signal(signal.SIGINT)
+                printed = process.stdout.read()
+                assert process.wait(300) == 130, printed
+            assert list_queue() == ["other", "other.sh"], printed
+            assert "Kept the job's directory" in printed
+
+        Path("pipeline.sh").write_text(NEXTFLOW)
+        user.ok("run", "--on", "workflow", *OPTIONS)
+        results = {name: Path("../out", name).read_text() for name in list_files("../out")}
+        assert results == {
+            f"results/{name}": "compute001\n" for name in ("host.txt", "index/part", "srun.txt")
+        }
+
+        # What the frontend cannot run goes to the workers, and a cleared environment hides no job.
+        Path("array.sh").write_text("#SBATCH --array=1\nhostname")
+        assert user.ok("run", "--on", "workflow", "array.sh") == "compute001\n"
+        Path("hide.sh").write_text(
+            'cd /tmp; sbatch -H --export=NONE --wrap true; unset "${!SLURM@}"; sbatch -H --wrap true\n'
+            "echo submitted; sleep 900"
+        )
+        with run_until(user, "submitted\n", "--on", "workflow", "hide.sh") as process:
+            process.send_signal(signal.SIGINT)
+            assert process.wait(300) == 130
+        assert list_queue() == ["other", "other.sh"]
+        other.send_signal(signal.SIGINT)
+        assert other.wait(300) == 130
+    assert list_queue() == []
