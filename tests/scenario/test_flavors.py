@@ -10,6 +10,7 @@ from tests.simulation.site import Site
 from tests.simulation.world import KILLED, create_world
 from tests.support.providers.clouds_under_test import params
 
+from elasticluster.engine.flavors import restore_flavor
 from elasticluster.model import Failure, InstanceState, Layer, ProbeResult
 from elasticluster.ssh.probe import ParamikoProber
 
@@ -128,6 +129,20 @@ def test_old_flavor_is_restored_if_the_new_one_cannot_start(site, monkeypatch, k
     assert read_flavors(site) == ["small", "small"]
     assert world.records()["a"].ready
     assert [meter.hourly for meter in world.records()["a"].ledger.meters.values()] == [1, 1]
+
+
+def test_change_is_not_forgotten_after_a_kill_while_the_old_flavor_is_restored(site, monkeypatch):
+    def restore_and_die(*args):
+        restore_flavor(*args)
+        site.world._lifetime = 0
+
+    world = pause_and_edit(site, compute_nodes=0)
+    site.sold_out = {"large"}
+    monkeypatch.setattr("elasticluster.engine.flavors.restore_flavor", restore_and_die)
+    assert world.run("resume a --yes").code == KILLED
+    site.sold_out = set()
+    world.ok("resume a --yes")
+    assert read_flavors(site) == ["large"]
 
 
 def test_flavor_that_was_changed_with_the_clouds_tools_is_adopted(site):

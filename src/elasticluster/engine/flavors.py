@@ -119,12 +119,13 @@ def check_changes(cluster: ClusterRecord, provider: object, plan: StartPlan) -> 
 
 
 def start_on_new_flavor(
-    context: Context, name: str, change: FlavorChange, store: Callable[[str], object] = str
+    context: Context, name: str, change: FlavorChange, store: Callable[[str], None] = lambda _: None
 ) -> bool:
     """Change an instance's flavor and start it. If either fails, restore the old one and return False.
 
     Args:
-        store: is given each flavor as soon as the instance has it.
+        store: is given the new flavor once the instance has it, and the old one before it is restored. A
+            record that has the template's flavor too early would hide the edit from the next command.
 
     Raises:
         CloudProviderError: the old flavor could not be restored.
@@ -135,8 +136,8 @@ def start_on_new_flavor(
         store(change.new)
         resume_instance(context, change.instance)
     except CloudProviderError as error:
-        restore_flavor(context, name, change, error.message)
         store(change.old)
+        restore_flavor(context, name, change, error.message)
         return False
     return True
 
@@ -184,8 +185,8 @@ def restore_failed(operation: Operation) -> list[str]:
         if not failure or failure.layer in (Layer.GATEWAY, Layer.PROXY, Layer.HOST_KEY):
             continue
         try:
-            restore_flavor(operation.context, name, change, str(failure))
             operation.update([_with_flavor(operation.node(name), change.old)])
+            restore_flavor(operation.context, name, change, str(failure))
             resume_instance(operation.context, change.instance)
         except CloudProviderError as error:
             operation.warn(f"Node {name} could not be restarted on flavor {change.old}: {error}")
