@@ -170,9 +170,12 @@ def test_drivers_share_a_cluster_and_ctrl_c_cancels_only_its_own_jobs(user):
         # What the frontend cannot run goes to the workers, and a cleared environment hides no job.
         Path("array.sh").write_text("#SBATCH --array=1\nhostname")
         assert user.ok("run", "--on", "workflow", "array.sh") == "compute001\n"
+        Path("large.sh").write_text("#SBATCH --constraint=compute\nhostname")
+        done = user.run("run", "--on", "workflow", "large.sh")
+        assert (done.stdout, "occupies a worker" in done.stderr) == ("compute001\n", True), done.stderr
         Path("hide.sh").write_text(
             'cd /tmp; sbatch -H --export=NONE --wrap true; unset "${!SLURM@}"; sbatch -H --wrap true\n'
-            "echo submitted; sleep 900"
+            "env -i sbatch -H --wrap true; setsid -w sbatch -H --wrap true; echo submitted; sleep 900"
         )
         with run_until(user, "submitted\n", "--on", "workflow", "hide.sh") as process:
             process.send_signal(signal.SIGINT)

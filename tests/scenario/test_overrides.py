@@ -58,6 +58,8 @@ def test_template_edit_that_an_override_hides_is_reported(world):
     world.ok(command)
     assert world.records()["a"].overrides == {"start_timeout": "900", "ssh_probe_timeout": "9"}
     assert world.records()["a"].start_timeout == 900
+    world.ok("start a --set start_timeout= --set ssh_probe_timeout=")
+    assert (world.records()["a"].overrides, world.records()["a"].start_timeout) == ({}, 800)
 
 
 def test_hint_to_raise_an_overridden_maximum_works(world):
@@ -91,10 +93,11 @@ def test_relative_path_still_works_from_another_directory(world, monkeypatch):
         ("hunter2hunter2", "option number 1: expected KEY=VALUE"),
         ("lifetime=soon", "--set: [cluster/a] lifetime: expected"),
         ("compute_nodes=-1", "--set: [cluster/a] compute_nodes: expected 0 or more"),
-        ("compute.lifetime=1h", "would have no effect: this key applies to all node kinds"),
+        ("compute.lifetime=1h", "no effect on [cluster/a/compute] lifetime: this key applies to all"),
         ("comptue.flavor=large", "did you mean 'compute'?"),
         ("compute_groups=slurm_wroker", "--set: [setup/test] compute_groups"),
-        ("scale_down_after=1m", "would have no effect: scaling requires"),
+        ("scale_down_after=1m", "scaling requires"),
+        ("lifetime=", "needs a value"),
         ("cloud=other", "cannot be overridden"),
         ("flavor=$FLAVOR", "without '$'"),
         ("notify_url=https://example.org/hunter2hunter2", "contains a secret"),
@@ -111,7 +114,7 @@ def test_invalid_override_is_rejected_before_anything_is_created(world, command,
 
 @pytest.mark.parametrize("command", ["--on a job.sh --set flavor=large", "--attach a --nodes 1:compute"])
 def test_run_does_not_change_an_existing_cluster(world, command):
-    assert "describe a new cluster" in world.run(f"run {command}").output
+    assert "cannot be combined" in world.run(f"run {command}").output
 
 
 def test_import_asks_before_it_applies_overrides_to_a_local_template(world):

@@ -175,7 +175,7 @@ def test_fetch_returns_only_matching_files_with_the_targets_of_their_links(world
 @pytest.mark.parametrize("target", ["a", "--on a"])
 @pytest.mark.parametrize(
     ("ending", "pattern", "code", "warning"),
-    [("", "reslts", 0, "`--fetch reslts` matches no result"), ("exit 3", "*.csv", 3, "The run failed")],
+    [("", "reslts", 0, "`--fetch reslts` selects no result"), ("exit 3", "*.csv", 3, "The run failed")],
 )
 def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, pattern, code, warning):
     Path("job.sh").write_text(PIPELINE + ending)
@@ -185,6 +185,22 @@ def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, p
     assert (result.code, warning in result.output) == (code, True), result.output
     assert [record.paused for record in world.records().values()] == [target == "a"]
     assert [path.read_text() for path in Path().rglob("work/work/big")] == ["333\n"]
+
+
+@pytest.mark.parametrize("pattern", ["results/**/*.csv", "results/a/*.csv"])
+def test_fetch_looks_behind_a_linked_directory_and_resolves_the_links_in_it(world, pattern):
+    script = "mkdir -p work/a results; ln -s $PWD/work/a results/a; cd work/a; echo precious >v2.dat"
+    Path("job.sh").write_text(f"{script}; ln -s v2.dat final.csv; ln -s . loop; ln -s self self\n")
+    world.ok(f"run a job.sh --results out --fetch '{pattern}'")
+    assert list_results() == ["results/a/final.csv"]
+    assert Path("out/results/a/final.csv").read_text() == "precious\n"
+
+
+@pytest.mark.parametrize("pattern", ["!*.txt", "results/**"])
+def test_files_are_kept_if_negations_or_broken_links_leave_no_result(world, pattern):
+    Path("job.sh").write_text("echo 1 >a.txt; mkdir results; ln -s absent results/b.txt\n")
+    assert "selects no result" in world.ok(f"run a job.sh --fetch '{pattern}'")
+    assert [record.paused for record in world.records().values()] == [True]
 
 
 def test_attach_remembers_the_patterns_unless_it_gets_others(world):

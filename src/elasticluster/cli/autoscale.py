@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.hints import suggest_start
 from elasticluster.cli.command import Command, say
 from elasticluster.exceptions import ReadinessError, UnsupportedError, UsageError
 from elasticluster.naming import check_cluster_name, object_name, printable
@@ -188,10 +189,13 @@ class Autoscale(Command):
         if systemd.uninstall(self._unit):
             print(f"Removed {self._unit}. Any existing nodes keep running.")
         elif (record := self.stored(self.params.cluster)) and _is_managed(record):
+            edit = f"set `autoscaler=manual` in [cluster/{record.template}], then run"
+            step = f"{edit}: {self.line('setup', record.name)}"
+            if "autoscaler" in record.overrides:
+                step = f"run: {suggest_start(record.template, record.name, '--set', 'autoscaler=manual')}"
             raise UsageError(
                 f"Cluster '{record.name}' has a managed autoscaler, which its template controls.",
-                hint=f"To remove it, set `autoscaler=manual` in [cluster/{record.template}], "
-                f"then run: {self.line('setup', record.name)}",
+                hint=f"To remove it, {step}",
             )
         else:
             print(f"No autoscaling service is installed for cluster `{self.params.cluster}`.")

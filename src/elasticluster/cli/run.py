@@ -95,8 +95,8 @@ class RunJob(Command):
             error = UsageError("`--results` needs a directory.", hint="For one of that name, use ./-")
         elif (params.set or params.nodes is not None) and (params.cluster, params.attach) != (None, None):
             error = UsageError(
-                "`--set` and `--nodes` describe a new cluster, so they do not go with `--on` or `--attach`.",
-                hint="To change an existing cluster, give them to `start`.",
+                "`--set` and `--nodes` cannot be combined with `--on` or `--attach`.",
+                hint="To change an existing cluster, pass them to `start`.",
             )
         else:
             return

@@ -90,7 +90,7 @@ class Overrides:
         """
         for name, value in self._values.items():
             self._check(name, value)
-        return {name: value and self._locate(name, value) for name, value in self._values.items()}
+        return {name: self._locate(name, value) for name, value in self._values.items()}
 
     def find_shadowed(self) -> Iterator[Problem]:
         """Yield a warning for each node kind that keeps a value of its own."""
@@ -132,6 +132,10 @@ class Overrides:
         kind, _, bare = name.rpartition(".")
         section, key = self._keys.get(bare, ("", None))
         in_file = f"Set it in [{self._route(name)[0]}]"
+        if not value:
+            raise UsageError(
+                f"`{name}` needs a value.", hint="An empty one only removes an existing cluster's override."
+            )
         if contains_secret(bare, value, key):
             raise UsageError(
                 f"`{name}` contains a secret, and overrides are stored and shown in plain text.",
@@ -169,4 +173,4 @@ def reject_ignored(warnings: Iterable[Problem]) -> None:
     for warning in warnings:
         reason = warning.message.removeprefix("ignored: ")
         if warning.at == ORIGIN and reason != warning.message:
-            raise UsageError(f"`--set {warning.key}` would have no effect: {reason}")
+            raise UsageError(f"`--set` would have no effect on [{warning.section}] {warning.key}: {reason}")

@@ -119,6 +119,7 @@ def test_cancelling_an_array_does_not_hide_a_task_that_had_failed():
         ([{"tag": WORK, "state": "blocked"}, {"tag": WORK, "state": "running"}, {"tag": WORK}], ["2"], []),
         ([{"tag": WORK}, {"tag": WORK, "after": ["2"]}, {"state": "blocked"}, {}], [], ["2"]),
         ([{"tag": WORK}, {"state": "running"}], [], []),
+        ([{"tag": WORK}, {"state": "running", "is_driver": True}], [], ["2"]),
     ],
 )
 def test_queued_task_counts_as_stalled_only_while_nothing_but_the_script_is_running(jobs, blocked, stalled):

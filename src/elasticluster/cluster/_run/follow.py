@@ -124,7 +124,7 @@ class Follower:
         if allow_failed_jobs:
             while failures:
                 self._report_once(failures.pop(0))
-        elif failures:
+        elif failures and not self.was_cancelled:
             failures[-1] = (
                 f"{failures[-1].rstrip('.')}. If the script retries jobs, add `--allow-failed-jobs`."
             )

@@ -37,6 +37,7 @@ class Installed(TypedDict):
 class Submitted(TypedDict):
     id: str | None
     is_new: bool
+    note: NotRequired[Line]
     directory: str
 
 

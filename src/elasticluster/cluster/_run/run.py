@@ -272,6 +272,8 @@ class Run:
                         state.log(flatten(f"submitted {state.record.script} as job {job['id']}"))
                     action = "Submitted" if job["is_new"] else "Found"
                     state.tell(flatten(f"{action} job {job['id']} in {self.cluster.name}:{job['directory']}"))
+                    if job.get("note"):
+                        state.warn(job["note"])
             if scale and self._submitted and is_managed(self.cluster.record):
                 self._describe_detached_cluster()
             elif scale and self._submitted and self.cluster.record.elastic:

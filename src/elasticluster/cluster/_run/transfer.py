@@ -50,7 +50,7 @@ class Fetched:
         if not self.rest:
             return []
         doubts = [
-            f"`--fetch {shlex.quote(pattern)}` matches no result." for pattern in self.rest["unmatched"]
+            f"`--fetch {shlex.quote(pattern)}` selects no result." for pattern in self.rest["unmatched"]
         ]
         if ending and self.rest["count"]:
             doubts.append(f"The run {ending}, so you may need the files that `--fetch` does not match.")

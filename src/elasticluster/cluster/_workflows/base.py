@@ -79,7 +79,7 @@ class Workflow(ABC, Generic[_PlanT]):
         self.options = options or StartOptions()
         self.log_path: Path | None = None
         self.change_flavors = False
-        self.overrides: Mapping[str, str] = {}
+        self.overrides: Mapping[str, str] | None = None
         self._applies_edits = apply_edits and not handle.providers.supplied
 
     @cached_property

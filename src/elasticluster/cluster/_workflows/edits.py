@@ -84,7 +84,7 @@ def plan_edits(
     record = handle.record
     if creator is None or record.template not in creator.configuration.template_names():
         return Edits(draft=Draft(handle))
-    overrides = overrides or record.overrides
+    overrides = record.overrides if overrides is None else overrides
     creator = creator.with_overrides(record.template, overrides)
     template = _keep_idle_limit(record, creator.load_template(record.template))
     clouds.reject_cloud_change(record, template.cloud)

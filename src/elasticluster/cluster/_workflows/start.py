@@ -83,7 +83,8 @@ class Start(BringUp):
             name: defaults to the template's name.
             counts: overrides the template's node counts. For a stored cluster, only the floors of elastic
                 kinds may differ from its size.
-            overrides: values that replace the template's. A stored cluster keeps its other overrides.
+            overrides: values that replace the template's. A stored cluster keeps its other overrides,
+                except those that are empty here.
 
         Raises:
             ClusterConflict: the stored cluster uses another template.
@@ -101,7 +102,10 @@ class Start(BringUp):
         workflow = cls(Handle.of(cluster), options)
         workflow._counts = counts
         if overrides:
-            workflow.overrides = creator.check_overrides(template, {**cluster.record.overrides, **overrides})
+            stored = cluster.record.overrides
+            removed = {key for key in stored if overrides.get(key, stored[key]) in ("", None)}
+            values = {key: value for key, value in {**stored, **overrides}.items() if key not in removed}
+            workflow.overrides = creator.check_overrides(template, values)
         return workflow
 
     def plan(self, *, dry_run: bool = False) -> Plan:

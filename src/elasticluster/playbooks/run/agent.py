@@ -99,18 +99,17 @@ class Agent:
                 reporter.must_finish = True
                 self._save("job", {"error": "the node failed during submission, which was not repeated"})
                 try:
-                    job = {
-                        "id": str(self._call("submit", str(wrapper), cwd=self.work, env=environment)["id"])
-                    }
+                    output = self._call("submit", str(wrapper), cwd=self.work, env=environment)
+                    job = {"id": str(output["id"]), "note": output.get("note")}
                 except RequestError as error:
                     job = {"error": f"submission failed: {error}"}
                 self._save("job", job)
                 reporter.must_finish = False
-            job_id = self._load("job").get("id")
+            job_id, note = map(self._load("job").get, ("id", "note"))
         if job_id and (self._lists_jobs() or notify):
             with contextlib.suppress(OSError):  # the job may have filled the disk
                 self._start_watcher(watcher_label, scratch, notify)
-        reply(id=job_id, is_new=is_new, directory=str(self.work))
+        reply(id=job_id, is_new=is_new, note=note, directory=str(self.work))
 
     def watch(self, scratch: Sequence[str] = (), notify: Any = None) -> None:
         """Record the follow-on jobs until they have ended, so that none is missed while no client polls.
@@ -293,6 +292,7 @@ class Agent:
         if not self._lists_jobs():
             return tree
         query = {**tree.build_query(), "since": int((self.root / "baseline").stat().st_mtime)}
+        query["session"] = self._load("tasks/0.json").get("session")
         listing = self._call("jobs", job["id"], stdin=json.dumps(query))
         self._interval = listing.get("interval", WATCH_SECONDS)
         tree.update(listing["jobs"])

@@ -11,13 +11,13 @@ from pathlib import Path
 from typing import Any
 
 from elasticluster.playbooks.run.selection import Rule
-from elasticluster.playbooks.run.tree import Entry, scan
+from elasticluster.playbooks.run.tree import Entry
 
 
 class Wanted:
     """Applies patterns to the paths below `root`. The last one that matches a path or a parent decides.
 
-    Without any pattern, or if the first is negated, a path that none matches is wanted.
+    Without any pattern, or if all are negated, a path that none matches is wanted.
     """
 
     def __init__(self, root: Path, rules: Sequence[Any]) -> None:
@@ -25,7 +25,7 @@ class Wanted:
 
     def __call__(self, name: str) -> bool:
         rule = next((rule for rule in reversed(self._rules) if self._matches(rule, name)), None)
-        return rule.excludes if rule else not (self._rules and self._rules[0].excludes)
+        return rule.excludes if rule else not any(rule.excludes for rule in self._rules)
 
     def select(self, changes: Sequence[Entry]) -> list[Entry]:
         """Return the wanted entries, with the targets in place of links that would otherwise be broken."""
@@ -35,7 +35,7 @@ class Wanted:
         selected: list[Entry] = []
         for entry in changes:
             if entry.link and self._needs_target(entry, wanted):
-                selected += (target for target in self._follow(entry) if self(target.path))
+                selected += (target for target in self._follow(entry.path) if self(target.path))
             elif entry.path in wanted:
                 selected.append(entry)
         return selected
@@ -44,8 +44,9 @@ class Wanted:
         """Return the patterns that match no file, and the size and top directories of the other files."""
         if not self._rules:
             return {}
-        files = [entry.path for entry in selected if not stat.S_ISDIR(entry.mode)]
+        files = [entry.path for entry in selected if stat.S_ISREG(entry.mode)]
         fetched = {os.path.realpath(self._root / name) for name in files}
+        files += [entry.path for entry in selected if entry.link and os.path.exists(self._root / entry.path)]  # noqa: PTH110
         left = [
             entry
             for entry in changes
@@ -54,7 +55,7 @@ class Wanted:
         unmatched = [
             rule.pattern
             for rule in self._rules
-            if rule.excludes and not any(self._matches(rule, name) for name in files)
+            if (rule.excludes or not files) and not any(self._matches(rule, name) for name in files)
         ]
         tops = list(dict.fromkeys(Path(entry.path).parts[0] for entry in left))
         size = sum(entry.size for entry in left)
@@ -66,26 +67,37 @@ class Wanted:
 
     def _needs_target(self, link: Entry, wanted: Collection[str]) -> bool:
         real, path = Path(os.path.realpath(self._root / link.path)), self._root / link.path
-        if self._root not in real.parents or real in path.parents or not real.exists():
+        if self._root not in real.parents or real in path.parents or not os.path.exists(real):  # noqa: PTH110
             return False
         if link.path in wanted:
             return str(real.relative_to(self._root)) not in wanted
         return real.is_dir() and any(_leads_through(rule.pattern, link.path) for rule in self._rules)
 
-    def _follow(self, link: Entry) -> Iterator[Entry]:
-        path = self._root / link.path
+    def _follow(self, name: str, visited: Sequence[Path] = ()) -> Iterator[Entry]:
+        """List a path and everything below it as if there were no links, except broken or circular ones."""
+        path = self._root / name
+        real, holder = Path(os.path.realpath(path)), Path(os.path.realpath(path.parent))
+        if not os.path.exists(path) or real in (*visited, holder, *holder.parents):  # noqa: PTH110 - never raises
+            return
         info = path.stat()
         if stat.S_ISDIR(info.st_mode):
-            yield Entry(link.path, info.st_mode, 0, 0, "")
-            yield from (entry._replace(path=f"{link.path}/{entry.path}") for entry in scan(path, follow=True))
+            yield Entry(name, info.st_mode, 0, 0, "")
+            for child in sorted(path.iterdir()):
+                yield from self._follow(f"{name}/{child.name}", (*visited, real))
         else:
-            yield Entry(link.path, info.st_mode, info.st_size, info.st_mtime_ns, "")
+            yield Entry(name, info.st_mode, info.st_size, info.st_mtime_ns, "")
 
 
 def _leads_through(pattern: str, name: str) -> bool:
-    """Return whether a pattern such as ``out/*.csv`` names a directory such as ``out`` on its way."""
-    wanted, parts = Path(pattern.lstrip("/")).parts, Path(name).parts
-    return len(wanted) > len(parts) and all(
-        glob != "**" and fnmatchcase(part, glob)
-        for part, glob in zip(parts, wanted)  # noqa: B905 - Python 3.8
-    )
+    """Return whether a pattern such as ``out/*/*.csv`` can match a path below a directory such as ``out/a``.
+
+    One without a slash does not count, because it also matches the files under their real names.
+    """
+    globs = Path(pattern.lstrip("/")).parts
+    for part in Path(name).parts:
+        if len(globs) > 1 and globs[0] == "**":
+            return True
+        if len(globs) <= 1 or not fnmatchcase(part, globs[0]):
+            return False
+        globs = globs[1:]
+    return True

@@ -86,6 +86,7 @@ class JobTree:
             "name": seen.get("name", ""),
             "directory": directory,
             "origin": origin,
+            "is_driver": seen.get("is_driver", False),
             "parents": [] if seen.get("missed") else seen.get("parents", []),
             "state": "queued",
             "error": "",
@@ -112,10 +113,10 @@ class JobTree:
         return [job for job in self.jobs.values() if job["state"] != "finished" and job["origin"] in origins]
 
     def list_waiting(self) -> dict[str, list[str]]:
-        """Return the run's jobs that cannot start, and those that wait although no other job is running."""
+        """Return the run's jobs that cannot start, and those that wait while only drivers are running."""
         others = [job for job in self.jobs.values() if job["id"] != self._first]
         ours = [job for job in others if job["origin"] == CERTAIN]
-        is_idle = all(job["state"] != "running" for job in others)
+        is_idle = all(job["state"] != "running" or job.get("is_driver") for job in others)
         queued = (job for job in ours if job["state"] in ("queued", "stalled") and not job["after"])
         return {
             "blocked": [job["id"] for job in ours if job["state"] == "blocked"],

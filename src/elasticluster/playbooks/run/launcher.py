@@ -127,7 +127,7 @@ def save_status(path: Path, exit_code: int | None, outside: str) -> None:
     tasks = int(os.environ.get("ELASTICLUSTER_TASKS") or 1)
     temporary = path.with_suffix(".new")
     with temporary.open("w") as file:
-        json.dump({"exit_code": exit_code, "tasks": tasks, "outside": outside}, file)
+        json.dump({"exit_code": exit_code, "tasks": tasks, "outside": outside, "session": os.getsid(0)}, file)
         file.flush()
         os.fsync(file.fileno())
     temporary.replace(path)

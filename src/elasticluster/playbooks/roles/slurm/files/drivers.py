@@ -19,17 +19,18 @@ if [ "${PARENT}" = self ]; then
 fi"""
 
 
-def place_driver(script: str, partition: str) -> list[str]:
-    """Return the options of ``sbatch`` that make a script a driver, given the partition that it names.
+def place_driver(script: str, partition: str) -> tuple[list[str], str]:
+    """Return the options of ``sbatch`` that make a script a driver, or a note if it asks for too much.
 
-    There are none if the cluster has no place for drivers, or if the script requests more than that has.
+    There is neither if the script names another `partition`, or the cluster has no place for drivers.
     """
     option = f"--partition={PARTITION}"
     nodes = run("sinfo", "--noheader", option, "--format=%N", timeout=30).stdout.split()
     if not nodes or partition not in ("", PARTITION):
-        return []
-    is_reserved = nodes == [query_config().get("SlurmctldHost[0]", "").partition("(")[0]]
-    if not is_reserved or run("sbatch", "--test-only", "--ignore-pbs", option, script, timeout=120).error:
-        return []
+        return [], ""
+    if nodes != [query_config().get("SlurmctldHost[0]", "").partition("(")[0]]:
+        return [], ""
+    if error := run("sbatch", "--test-only", "--ignore-pbs", option, script, timeout=120).error:
+        return [], f"The script occupies a worker, because {nodes[0]} cannot run it: {error}"
     os.environ[PARENT] = "self"
-    return [option]
+    return [option], ""

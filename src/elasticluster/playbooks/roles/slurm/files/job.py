@@ -13,7 +13,7 @@ from collections.abc import Callable, Collection
 from typing import Any
 
 from elasticluster.playbooks.nodelib import output, report, run
-from elasticluster.playbooks.roles.slurm.files.drivers import PARENT
+from elasticluster.playbooks.roles.slurm.files.drivers import PARENT, PARTITION
 from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
     ENDED,
@@ -42,7 +42,16 @@ ADVICE = {
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
 ORIGIN_RE = rf"^((SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT|{PARENT})=[0-9]+$|{MARKER}=/)"
-ORIGIN_FIELDS = ("AllocNodes", "BatchHost", "SubmitTime", "StartTime", "EndTime", "WorkDir")
+ORIGIN_FIELDS = (
+    "AllocNodes",
+    "AllocSID",
+    "Partition",
+    "BatchHost",
+    "SubmitTime",
+    "StartTime",
+    "EndTime",
+    "WorkDir",
+)
 SUDO = ("sudo", "-n") if os.getuid() else ()
 
 
@@ -121,6 +130,13 @@ def guess_parents(job: Fields, rows: list[Fields]) -> list[str]:
     ]
 
 
+def find_session_jobs(first: str, session: int | None, rows: list[Fields]) -> set[str]:
+    """Return the jobs that were submitted from the first job's session, whatever their environment."""
+    hosts = {resolve(row["BatchHost"]) for row in rows if row["ArrayJobID"] == first}
+    later = (row for row in rows if row["AllocSID"] == str(session) and int(row["ArrayJobID"]) > int(first))
+    return {row["ArrayJobID"] for row in later if {resolve(row["AllocNodes"])} == hosts}
+
+
 def find_failure(tasks: list[Fields]) -> Fields | None:
     """Return the first failed task, or else the last to be cancelled.
 
@@ -189,6 +205,7 @@ def report_jobs(first: str) -> None:
         if names.get(row["ArrayJobID"]) != CHECK_JOB:
             groups.setdefault(row["ArrayJobID"], []).append(row)
     parents, tags = query_origins([job for job in groups.keys() - classified if int(job) > int(first)])
+    parents = {**{job: [first] for job in find_session_jobs(first, known.get("session"), rows)}, **parents}
     jobs: list[dict[str, Any]] = []
     explained = 0
     for job, tasks in groups.items():
@@ -215,6 +232,7 @@ def report_jobs(first: str) -> None:
                 "directory": tasks[0]["WorkDir"],
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
                 "tag": tags.get(job, ""),
+                "is_driver": tasks[0]["Partition"] == PARTITION,
                 "missed": bool(guessed),
                 "after": sorted(set(after)),
                 **describe_end(job, tasks, failed),

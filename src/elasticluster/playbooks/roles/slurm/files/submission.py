@@ -70,13 +70,15 @@ def submit(wrapper: str) -> None:
     text = BLOCKING_RE.sub(r"\1\2", read_script(wrapper))
     Path(wrapper).write_bytes(os.fsencode(text))
     header = [*itertools.takewhile(lambda line: line.strip()[:1] in ("", "#"), text.split("\n"))]
+    note = ""
     with present_as_script(wrapper) as script:
         if "\n#SBATCH" in text or "\n#PBS" not in text:
             words = split_directives(header, "#SBATCH")
             prepare_slurm_logs(words, Path(script).name)
             command = ["sbatch", "--parsable", "--ignore-pbs"]
             if not find_option(words, "-a", "--array"):
-                command += place_driver(script, find_option(words, "-p", "--partition"))
+                options, note = place_driver(script, find_option(words, "-p", "--partition"))
+                command += options
         elif Path("/usr/local/libexec/pbs-job").exists():
             words = split_directives(map(str.lstrip, header), "#PBS")
             prepare_pbs_logs(words, Path(script).name)
@@ -87,4 +89,4 @@ def submit(wrapper: str) -> None:
     number = re.search(r"(?m)^\d+", printed)
     if not number:
         sys.exit("no job ID was printed; remove directives such as --test-only and -z")
-    report(id=number[0])
+    report(id=number[0], note=note)
