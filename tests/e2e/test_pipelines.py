@@ -128,7 +128,7 @@ def test_detached_pipeline_completes_without_a_client_and_remembers_its_options(
     write_driver(driver)
     sizes = ["--set", "compute.flavor=2cpu-2ram", "--set", "compute_nodes_max=1"]
     name = user.ok("run", "workflow", *OPTIONS, *sizes, "--detach", "--", "4", "0").strip()
-    wait_for(lambda: user.ssh("squeue --noheader", name) == "", 900)
+    wait_for(lambda: user.ssh("squeue --noheader || echo restarting", name) == "", 900)
     assert user.ssh("sinfo --noheader --partition=main --format='%D %c'", name) == "1 2\n"
     overrides = json.loads(user.run("status", "--json", name).stdout)["overrides"]
     assert overrides == {"compute.flavor": "2cpu-2ram", "compute_nodes_max": "1"}
@@ -153,7 +153,7 @@ def test_drivers_share_a_cluster_and_ctrl_c_cancels_only_its_own_jobs(user):
         for driver in ("snakemake", *DRIVERS):
             write_driver(driver)
             with run_until(user, "is running", "--on", "workflow", *OPTIONS, "--", "200", "600") as process:
-                wait_for(lambda: user.ssh("squeue -h --partition=main --states=running", "workflow"), 600)
+                wait_for(lambda: user.ssh("squeue -h -p main -t running || true", "workflow"), 600)
                 process.send_signal(signal.SIGINT)
                 printed = process.stdout.read()
                 assert process.wait(300) == 130, printed
