@@ -115,6 +115,13 @@ def test_heading_of_a_list_of_ids_gets_no_account():
     assert list_users("Student ID\n1234567\n1234568") == ["u1234567", "u1234568"]
 
 
+@pytest.mark.parametrize("title", ["Data Science", "Machine Learning", "Bioinformatics"])
+def test_subject_above_a_plain_list_is_skipped_with_a_warning(title):
+    roster = parse_roster(f"{title}\nAda Lovelace\nAlan Turing\n")
+    assert [person.user for person in roster.people] == ["ada-lovelace", "alan-turing"]
+    assert [line for line, _ in roster.warnings] == [1]
+
+
 def test_name_that_contains_a_title_word_gets_an_account():
     assert list_users("Grundkurs Physik\nKursat Kaya\nAda\nAlan") == ["ada", "alan", "kursat-kaya"]
 

@@ -25,6 +25,9 @@ _TITLE_RE = re.compile(
         |lecture|semester|school|training|total|intro\w*|\w*kurse?|\w*teilnehme\w+|\w*liste)\b""",
     re.VERBOSE | re.IGNORECASE,
 )
+_SUBJECT_RE = re.compile(  # only in a first line of one cell, because a column may name a student's subject
+    r"(?i)(science|physics|chemistry|biology|matics|statistics|engineering|computing|programming|learning)\b"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
@@ -178,9 +181,10 @@ def _find_titles(pairs: Sequence[tuple[Row, Person]], *, has_header: bool) -> It
     names = {person.name for _, person in pairs}
     marked = [
         person
-        for index, (_, person) in enumerate(pairs)
+        for index, (row, person) in enumerate(pairs)
         if (" " in person.name and _TITLE_RE.search(person.name))
         or (index == 0 and not has_header and _is_first_row_a_title(person.name, names))
+        or (index == 0 and not has_header and len(row.filled) == 1 and _SUBJECT_RE.search(person.name))
     ]
     if 2 * len(marked) <= len(pairs) or len(marked) < len(pairs) <= _FEW_ROWS:
         yield from (person.line for person in marked if not _is_identified(person) or ":" in person.name)
