@@ -35,12 +35,15 @@ flavor=2-1024
 frontend_nodes=1
 volumes=results:1:/data, homes:1:/home
 """
-# The machines have no internet access, and their image has no packages for accounting or MPI.
+# The machines have no internet access, and their image has no packages for accounting, MPI or PAM.
 SLURM = """frontend_groups=slurm_master
 compute_groups=slurm_worker
 global_var_slurm_accounting=no
 global_var_slurm_mpi=no
+global_var_slurm_conf={MessageTimeout: 100}
 global_var_common_guests=[ada]
+global_var_common_user_memory=none
+ansible_timeout=120
 """
 
 
@@ -59,7 +62,7 @@ def test_worker_runs_a_job_in_the_old_home_after_the_frontend_is_replaced(
 
     user, machines = new_user("replaced"), VirtualMachines(str(tmp_path))
     configuration = configuration.replace("frontend_groups=nfs_server\n", SLURM).replace("2-1024", "1-1024")
-    user.configure(f"{configuration}compute_nodes=1\nstart_timeout=1800\n")
+    user.configure(f"{configuration}compute_nodes=1\nstart_timeout=1800\nssh_probe_timeout=60\n")
     try:
         user.ok("start", "plain", timeout=3000)
         before, uid = list_instances(), user.ssh("id -u ada", cluster="plain").strip()
