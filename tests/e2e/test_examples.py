@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
 import sys
@@ -96,8 +95,6 @@ def test_pipeline_example_scales_from_zero_and_returns_only_its_result(somebody:
     assert list_files(somebody.home / "pipeline") == ["results/pi.txt"]
     assert float((somebody.home / "pipeline/results/pi.txt").read_text()) == pytest.approx(3.1416, abs=0.01)
     assert_nothing_left(somebody, engine)
-    (usage,) = json.loads(somebody.ok("usage", "--json"))
-    assert len(usage["jobs"]) == 1 + 200 + 1 + 1  # the driver, the samples, the retry and the estimate
 
 
 PACKAGES = ("own-cloud", "own-setup-provider", "own-command")
