@@ -431,7 +431,7 @@ def test_context_manager_pauses_the_cluster_if_results_of_a_chained_job_were_not
     world, scheduler, monkeypatch
 ):
     outcome = Outcome(exit_code=0, error="", warnings=["Job 2 ran in another directory."])
-    monkeypatch.setattr(Follower, "wait", lambda _: outcome)
+    monkeypatch.setattr(Follower, "wait", lambda _, **_options: outcome)
     with pytest.warns(ClusterKeptWarning, match="follow-on"), elasticluster.start("a") as cluster:
         assert cluster.run("job.sh").warnings == ("Job 2 ran in another directory.",)
     assert list_states(world) == PAUSED

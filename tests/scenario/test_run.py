@@ -477,7 +477,10 @@ def test_failed_chained_job_is_reported_even_after_the_scheduler_purges_it():
     run.submit("true")
     assert poll(Path("elasticluster-runs/a/jobs").exists, 60)
     set_jobs()
-    assert Follower(run).wait().warnings == ["Follow-on job 2 failed: exit code 3"]
+    advice = "If the script retries jobs, add `--allow-failed-jobs`."
+    assert Follower(run).wait().warnings == [f"Follow-on job 2 failed: exit code 3. {advice}"]
+    assert Follower(run).wait(allow_failed_jobs=True).warnings == []
+    assert run.events[-1].text == "Follow-on job 2 failed: exit code 3"
 
 
 @pytest.mark.parametrize(("directory", "is_held"), [("/scratch/x", True), ("/scratch2", False)])

@@ -22,11 +22,11 @@ def load(tmp_path):
     return load
 
 
-def test_only_two_bundled_templates_have_a_managed_autoscaler(load):
+def test_only_three_bundled_templates_have_a_managed_autoscaler(load):
     creator = load("")
     names = creator.configuration.template_names()
     managed = [name for name in names if creator.load_template(name).to_record().autoscaler]
-    assert managed == ["autoscaling", "classroom"]
+    assert managed == ["autoscaling", "classroom", "workflow"]
 
 
 def test_autoscaler_keys_are_stored_in_the_cluster_record(load):

@@ -22,4 +22,4 @@ test_unknown_node_kind_is_rejected:
 test_unknown_template_is_rejected:
 - 'Template ''slurn'' not found in …; did you mean ''slurm''?
 
-  Templates: autoscaling, classroom, elastic, ganglia, glusterfs, gridengine, hadoop, htcondor, ipython, monitoring, openpbs, pbs, slurm, spark.'
+  Templates: autoscaling, classroom, elastic, ganglia, glusterfs, gridengine, hadoop, htcondor, ipython, monitoring, openpbs, pbs, slurm, spark, workflow.'
