@@ -75,6 +75,7 @@ def test_upgrade_moves_internal_state_from_the_extra_dict_to_record_fields(name)
         ("1d0934b0", ["autoscaler", "stored_on", "node_storage", "open_ports"]),
         ("16d80cbb", ["runs", "ledger"]),
         ("560ccbab", ["notify_url"]),
+        ("30e2cf1d", ["overrides", "runs"]),
     ],
 )
 def test_records_from_previous_releases_load_without_data_loss(commit, added):

@@ -75,6 +75,7 @@ def test_default_config_has_a_ready_to_use_slurm_template(path: Path) -> None:
         "pbs",
         "slurm",
         "spark",
+        "workflow",
     ]
     assert {kind: nodes.count for kind, nodes in template.kinds.items()} == {"frontend": 1, "compute": 2}
     assert template.setup.args["groups"] == {"frontend": ["slurm_master"], "compute": ["slurm_worker"]}
@@ -106,6 +107,7 @@ def test_examples_in_the_default_config_load_when_uncommented(path: Path) -> Non
         "slurm-on-google",
         "slurm-on-openstack",
         "spark",
+        "workflow",
     ]
     setups = {configuration.template(name).setup.section for name in configuration.template_names()}
     assert setups == {
@@ -121,6 +123,7 @@ def test_examples_in_the_default_config_load_when_uncommented(path: Path) -> Non
         "pbs",
         "slurm",
         "spark",
+        "workflow",
     }
 
 

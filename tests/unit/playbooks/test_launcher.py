@@ -100,7 +100,8 @@ def test_launcher_preserves_the_scripts_environment_umask_signals_and_open_files
     logs = []
     for program in ("./job.sh", wrapper):
         ignore = lambda: [signal.signal(signum, signal.SIG_IGN) for signum in ignored]  # noqa: E731
-        start(program, env={"BASH_ENV": "startup", "a.b": "c"}, umask=0o27, preexec_fn=ignore).wait()
+        environment = {"BASH_ENV": "startup", "a.b": "c", "ELASTICLUSTER_RUN": str(Path.cwd())}
+        start(program, env=environment, umask=0o27, preexec_fn=ignore).wait()
         logs.append(Path("log").read_text())
     assert logs[0] == logs[1]
 
