@@ -39,7 +39,7 @@ _RELEASED_OPTIONS = {
 }
 """Long options that take precedence, by command. Do not list a new option here."""
 
-RESERVED_COMMANDS = _RELEASED_OPTIONS.keys() - {"elasticluster", "run"}
+RESERVED_COMMANDS = _RELEASED_OPTIONS.keys() - {"elasticluster", "run"}  # `run` came after plugins
 """Names that plugins cannot use. Newer built-in commands yield to a plugin that already has their name."""
 
 

@@ -122,8 +122,9 @@ class Follower:
         self.was_cancelled = cancelled_by_user or tree.get("cancelled", False)
         failures = [*describe_failures(tree["failed"])]
         if allow_failed_jobs:
-            while failures:
-                self._report_once(failures.pop(0))
+            for failure in failures:
+                self._report_once(failure)
+            failures = []
         elif failures and not self.was_cancelled:
             failures[-1] = (
                 f"{failures[-1].rstrip('.')}. If the script retries jobs, add `--allow-failed-jobs`."

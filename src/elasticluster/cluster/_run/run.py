@@ -373,8 +373,8 @@ class Run:
             self._reload()
             with self._cleanup.protect_on(ElastiClusterError):
                 fetched = state.fetch()
-            failed = bool(outcome.exit_code or outcome.error)
-            doubts = fetched.list_doubts("was cancelled" if follower.was_cancelled else "failed" * failed)
+            ending = "failed" if outcome.exit_code or outcome.error else ""
+            doubts = fetched.list_doubts("was cancelled" if follower.was_cancelled else ending)
             outcome = replace(outcome, warnings=[*outcome.warnings, *doubts])
             state.save(phase="clean", **asdict(outcome), fetched=fetched.digest)
         record = state.record
