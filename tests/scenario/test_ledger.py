@@ -8,7 +8,7 @@ import pytest
 from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.shortcuts import make_calls_in_order
-from tests.simulation.world import KILLED, create_world
+from tests.simulation.world import KILLED, Killed, create_world
 
 from elasticluster.cluster._mirror.session import Session
 from elasticluster.exceptions import InstanceError
@@ -529,6 +529,20 @@ def test_unknown_worker_is_not_taken_to_have_run_until_an_idle_pause(site):
     site.reach_limit("idle")
     site.wait(1)
     site.check("at least", 3)
+
+
+def test_workers_of_a_killed_start_are_not_taken_to_have_run_until_an_idle_pause(site):
+    def die(*_args):
+        raise Killed
+
+    site.template |= {"compute_nodes": 2, "compute_nodes_max": "", "autoscaler": "", "pause_when_idle": "1h"}
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("elasticluster.engine.limits.enforce._deliver_limits", die)
+        assert site.run("start a").code == KILLED
+    site.wait(2)
+    site.reach_limit("idle")
+    site.wait(1)
+    site.check("at most")
 
 
 def test_guess_from_an_outdated_mirror_is_not_remembered(site):

@@ -232,8 +232,9 @@ class _Reconciler:
         for node in nodes:
             key, since = self._ids[node.name], starts[node.name]
             went_down = self._is_in(node.name, InstanceState.STOPPED) and self._was_up(node)
-            # A worker that never joined has its own idle limit, which may have passed earlier.
-            is_in_step = key in self._recorded or "idle" not in reason
+            # A worker that has no monitor has an idle deadline of its own, which may have passed earlier.
+            is_monitored = key in self._original.timers.installed or node.name == cluster.timers.coordinator
+            is_in_step = is_monitored or "idle" not in reason
             if time := went_down and is_in_step and self._find_limit_time(key, since):
                 sightings.confirm_stop([key], time)
             sightings.limit(key, end := self._find_end(node, since, sightings.last(key)))
