@@ -125,11 +125,10 @@ def summarize(bucket: Bucket, output: str) -> str:
 def build_rclone_command(bucket: Bucket) -> list[str]:
     """Rclone takes an ETag for an MD5 sum, which is wrong for S3 objects that are encrypted with KMS.
 
-    S3 itself still checks uploads. Releases that lack the variable's option would reject it as a flag.
+    S3 itself still checks uploads. A backend's options belong in the configuration file: as a flag or an
+    environment variable, each renames the remote, and with it the cache directory that `list_pending` reads.
     """
-    if bucket.service != "s3":
-        return ["rclone"]
-    return ["env", "RCLONE_S3_USE_MULTIPART_ETAG=false", "rclone", "--ignore-checksum"]
+    return ["rclone", "--ignore-checksum"] if bucket.service == "s3" else ["rclone"]
 
 
 def build_rclone_config(bucket: Bucket) -> str:
@@ -142,6 +141,7 @@ def build_rclone_config(bucket: Bucket) -> str:
             endpoint=bucket.endpoint,
             region=bucket.region,
             acl="" if bucket.endpoint else "bucket-owner-full-control",  # also accepted if ACLs are disabled
+            use_multipart_etag="false",  # see `build_rclone_command`
             access_key_id=bucket.key.get("id", ""),
             secret_access_key=bucket.key.get("secret", ""),
         )
@@ -276,9 +276,10 @@ def list_pending(bucket: Bucket) -> list[str]:
 
     Unlike rclone's control port, the cache needs no authentication, and is also there if rclone has died.
     """
-    root, pending = bucket.cache / "vfsMeta" / "bucket" / bucket.path, []
-    for directory, _, names in os.walk(root):
-        for path in (Path(directory, name) for name in names):
+    pending = []
+    for remote in bucket.cache.glob("vfsMeta/bucket*"):  # the environment can give the name a suffix
+        root = remote / bucket.path
+        for path in (Path(directory, name) for directory, _, names in os.walk(root) for name in names):
             with contextlib.suppress(FileNotFoundError):
                 if not re.search(rb'"Dirty":\s*false', path.read_bytes()):  # or it is being rewritten
                     pending.append(str(Path(bucket.mount, path.relative_to(root))))
