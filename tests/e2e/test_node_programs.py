@@ -13,7 +13,7 @@ from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
 from elasticluster.setup.settings import PLAYBOOKS
 
-pytestmark = [pytest.mark.e2e, pytest.mark.full]
+pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
 RECIPE = """
 FROM {base}
@@ -80,13 +80,26 @@ def describe_bucket(name, access, region=""):
     )
 
 
+def mount(run):
+    wait = "timeout 60 sh -c 'until mountpoint -q /data; do sleep 0.1; done'"
+    run(f"{BUCKETS} serve /data >/log 2>&1 & {wait}")
+
+
+def test_file_that_is_not_uploaded_yet_is_found_in_the_cache_of_rclone(run):
+    run(SERVE_S3)
+    run(f"{BUCKETS} apply", describe_bucket("encrypted", "rw"))
+    mount(run)
+    run("exec 3>/data/output; echo result >&3; sleep 3000 >/dev/null 2>&1 &")  # keeps the file open
+    program = f"p = runpy.run_path({BUCKETS.split()[1]!r}); print(*p['list_pending'](p['load']()['/data']))"
+    assert run("python3", f"import runpy; {program}") == "/data/output"
+
+
+@pytest.mark.full
 @pytest.mark.parametrize(("name", "access"), [("encrypted", "ro"), ("encrypted", "rw"), ("milan", "rw")])
 def test_bucket_with_kms_encryption_or_in_an_opt_in_region_is_usable(run, name, access):
     run(SERVE_S3)
     assert run(f"{BUCKETS} apply", describe_bucket(name, access)) == "changed"
-    run(
-        f"{BUCKETS} serve /data >/log 2>&1 & timeout 60 sh -c 'until mountpoint -q /data; do sleep 0.1; done'"
-    )
+    mount(run)
     assert run("cat /data/input") == "GATTACA"
     if access == "rw":
         assert run(f"echo result >/data/output; {BUCKETS} flush first") == ""
@@ -94,12 +107,14 @@ def test_bucket_with_kms_encryption_or_in_an_opt_in_region_is_usable(run, name, 
     assert run(f"{BUCKETS} apply", describe_bucket(name, access)) == ""
 
 
+@pytest.mark.full
 def test_wrong_bucket_region_is_reported_with_the_right_one(run):
     run(SERVE_S3)
     output = run(f"! {BUCKETS} apply 2>&1", describe_bucket("milan", "ro", region="eu-west-1"))
     assert output.endswith("bucket_region=eu-south-1")
 
 
+@pytest.mark.full
 def test_ufw_admits_the_subnet_and_exactly_the_open_ports(run):
     def connects(source, port):
         return run("python3", CONNECT.format(source=source, port=port)) == "True"
