@@ -26,7 +26,7 @@ def check_first_boot(cluster: ClusterUnderTest) -> None:
 def check_log_bundle(cluster: ClusterUnderTest) -> None:
     """No part of a command that sudo-rs has logged is in the bundle, from any source."""
     cluster.ssh(
-        "mountpoint /archive && sudo true $(seq -f 'argument%g' 200) 'first\nargument' && logger marker"
+        "mountpoint /archive && sudo true $(seq -f 'argument%g' 200) 'first\nsecond-line' && logger marker"
     )
     assert "[...]" in cluster.ssh("sudo journalctl --no-pager --lines=20")
     path = cluster.directory / "bundle.zip"
@@ -34,5 +34,5 @@ def check_log_bundle(cluster: ClusterUnderTest) -> None:
     with zipfile.ZipFile(path) as bundle:
         logs = bundle.read("nodes/frontend001.txt").decode()
     assert ": marker" in logs.partition("--- Journal ---")[2], logs[-500:]
-    leaks = ("COMMAND=", "[...]", "argument1", " argument\n", "hush-hush")
+    leaks = ("COMMAND=", "[...]", "argument1", "second-line", "hush-hush")
     assert [text for text in leaks if text in logs] == []
