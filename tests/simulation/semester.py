@@ -161,7 +161,7 @@ class Semester(LongLived, Sequence):
                 site.bill.obscure(step.after.records[name].uuid)
         assert not site.violations, site.violations[0]
         site.data.check(step.result.output if prints and not is_killed else None)
-        if record and not {"run", "with"} & {*words} and not is_namesake:
+        if record and not {"run", "with", "logs"} & {*words} and not is_namesake:  # `logs` quotes old totals
             reports.check_messages(site, record.uuid, step.result.output)
         if step.result.code and not is_killed:
             self.check_failed_resume(step)
