@@ -86,4 +86,4 @@ def test_message_matcher_rejects_a_quote_that_differs_slightly_from_the_source_c
 
 
 def test_docs_scan_finds_a_minimum_number_of_quoted_messages() -> None:
-    assert len(QUOTED) > ENOUGH
+    assert len(QUOTED) >= 5

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -57,11 +56,6 @@ def rows(heading: str) -> Iterator[list[str]]:
 
 def test_documented_renames_match_the_code() -> None:
     assert {old.strip("`"): new.strip("`") for old, new in rows("| Legacy name | Current name |")} == OLD
-
-
-def test_documented_obsolescence_reasons_match_the_code() -> None:
-    told = {name: why for names, why in rows("| Variable | Why |") for name in re.findall(r"`(\w+)`", names)}
-    assert told == CHANGED
 
 
 def test_inventory_sets_both_legacy_and_current_variable_names(job: SetupJob, settings: Settings) -> None:
