@@ -2,7 +2,7 @@
 
 The engine, storage, inventory, playbooks and Ansible are real. The cloud is in memory, and a stand-in for
 `ssh` gives canned answers; its CPU time is included. Memory is the peak sampled proportional set size (PSS)
-of all processes. Simulated hosts answer at once, so fewer forks overlap than on a real cluster.
+of all processes. Without `--setup-seconds`, workers answer at once, so few connections overlap.
 
 In pull mode, each worker replays the events of the one that was pushed. Starting its `ssh` processes, sending
 its input and parsing its events are real. With `--compare`, that commit runs the largest size, using its own
@@ -16,6 +16,7 @@ import contextlib
 import json
 import os
 import re
+import resource
 import sys
 import tempfile
 import time
@@ -94,14 +95,22 @@ def main() -> int:
         "--containers", action="store_true", help="simulate nodes that need no NFS or DNS setup"
     )
     parser.add_argument("--mode", choices=("auto", "push", "pull"), default="auto", help="the setup_mode")
+    parser.add_argument(
+        "--setup-seconds", type=float, default=0, help="how long each worker takes in pull mode (0)"
+    )
     parser.add_argument("--compare", metavar="COMMIT", help="also measure this commit")
     options = parser.parse_args()
     if min(options.workers) < 1:
         parser.error("expected at least one worker")
+    os.environ["SIMULATED_SETUP_SECONDS"] = str(options.setup_seconds)
     result = context(engine=False)
     sizes, containers = sorted(options.workers), options.containers
     rows = [show("checkout", measure(n, containers=containers, setup_mode=options.mode)) for n in sizes]
     result |= {"containers": containers, "mode": options.mode, "rows": rows}
+    result |= {
+        "setup_seconds": options.setup_seconds,
+        "open_files": resource.getrlimit(resource.RLIMIT_NOFILE)[0],
+    }
     ratio = rows[-1]["cpu_seconds_per_worker"] / rows[0]["cpu_seconds_per_worker"]
     met = [
         verdict("CPU per worker, largest / smallest", ratio, 1.2),

@@ -6,6 +6,7 @@ costs about as much as a multiplexed ``ssh`` call.
 Arguments: ``container`` or ``machine``, a file that logs the node of each call, and the arguments of ``ssh``.
 In pull mode, a worker replays ``events.jsonl`` from the log's directory. The clock of the node named in
 ``SIMULATED_WRONG_CLOCK`` is an hour ahead. The node named in ``SIMULATED_LOST`` answers only its probe.
+A worker's replay takes ``SIMULATED_SETUP_SECONDS``.
 """
 
 import os
@@ -19,6 +20,7 @@ BECOME = "BECOME-SUCCESS-"
 IS_CONTAINER = sys.argv[1] == "container"
 NODE = next(word.partition("=")[2] for word in sys.argv if word.startswith("HostKeyAlias="))
 SKEW = 3600 if os.environ.get("SIMULATED_WRONG_CLOCK") == NODE else 0
+SETUP_SECONDS = float(os.environ.get("SIMULATED_SETUP_SECONDS", "0"))
 HARDWARE = {"Boards": 1, "SocketsPerBoard": 1, "CoresPerSocket": 2, "ThreadsPerCore": 1, "RealMemory": 3900}
 PACKAGES = (
     "dnsmasq-base iproute2 mariadb-server munge nfs-common nfs-kernel-server nftables openmpi-bin "
@@ -102,8 +104,10 @@ def answer_as_agent():
         sys.stdin.buffer.read()
     else:
         with open(sys.argv[2].rpartition("/")[0] + "/events.jsonl") as events:  # noqa: PTH123
-            for line in events:  # one write each, as from a real worker
-                os.write(1, line.replace("NODE", NODE).encode())
+            lines = events.readlines()
+        for line in lines:  # one write each, as from a real worker
+            os.write(1, line.replace("NODE", NODE).encode())
+            time.sleep(SETUP_SECONDS / len(lines))
         send("os", node=NODE, release=SYSTEM["os_release"])
         send("facts", node=NODE, facts={"slurm_node": MODULES["slurm_facts"]})
         send("end", nodes={NODE: {"changed": 1, "failures": 0, "unreachable": 0}}, checks={}, warnings={})
