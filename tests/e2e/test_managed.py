@@ -52,3 +52,26 @@ def test_cluster_scales_from_zero_and_back_unattended(cloud, tmp_path):
         assert "Added compute001, compute002" in cluster.ok("logs", NAME)
         cluster.ok("stop", "--yes", NAME)
         assert not cluster.cloud.leftovers()
+
+
+@pytest.mark.full
+def test_running_autoscaler_boots_an_image_that_was_baked_after_the_start(tmp_path):
+    with managed_cluster("ec2", tmp_path) as cluster:
+        assert f"To bake: elasticluster bake {NAME}" in cluster.ok("start", NAME)
+        autoscaler = cluster.read_pid()
+        cluster.ok("bake", NAME)
+        images = json.loads(cluster.ok("bake", NAME, "--list", "--json"))
+        (baked,) = (image["id"] for image in images if "compute" in image["kinds"])
+
+        cluster.shell("sbatch --wrap 'hostname >done'")
+        cluster.wait_for_empty_queue()
+        assert cluster.shell("cat done").split() == ["compute001"]
+        booted = cluster.cloud.server.client().describe_instances(
+            Filters=[{"Name": "image-id", "Values": [baked]}]
+        )
+        assert len(booted["Reservations"]) == 1
+        assert cluster.read_pid() == autoscaler
+
+        cluster.ok("stop", "--yes", NAME)
+        cluster.ok("bake", NAME, "--remove")
+        assert not cluster.cloud.leftovers()

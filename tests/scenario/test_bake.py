@@ -10,7 +10,7 @@ from tests.support.snapshots import Snapshot
 from elasticluster.engine.events import NodeDone, Notice, Phase, PhaseStarted, Warned
 from elasticluster.engine.images.bake import bake_images, delete_images, list_baked, list_template_images
 from elasticluster.engine.operation import is_bake
-from elasticluster.engine.start import create_nodes
+from elasticluster.engine.start import check_start, create_nodes
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,
@@ -19,7 +19,7 @@ from elasticluster.exceptions import (
     QuotaError,
     UnsupportedError,
 )
-from elasticluster.model import Failure, Layer, NodeSpec, Verdict, VolumeSpec
+from elasticluster.model import ElasticKind, Failure, Layer, NodeSpec, Verdict, VolumeSpec
 
 FRONTEND = NodeSpec(kind="frontend", image_id="debian-13", image_user="debian", flavor="1cpu-1ram")
 COMPUTE = replace(FRONTEND, kind="compute", image_userdata="echo hello")
@@ -42,6 +42,13 @@ def baking(new_cluster):
 @pytest.fixture
 def cluster(new_cluster):
     return new_cluster(owner="me")
+
+
+@pytest.fixture
+def elastic(new_cluster):
+    return new_cluster(
+        compute=0, owner="me", elastic={"compute": ElasticKind(spec=COMPUTE, floor=0, maximum=4)}
+    )
 
 
 class Secretive(FakeCloud):
@@ -170,6 +177,56 @@ def test_nodes_boot_from_matching_images(world, baking, cluster):
 def test_start_without_baked_images_emits_no_notice(world, cluster):
     world.start(cluster)
     assert world.told(Notice) == []
+
+
+def list_hints(world):
+    return [notice.text for notice in world.told(Notice) if "elasticluster bake slurm" in notice.text]
+
+
+def test_first_start_suggests_baking_for_elastic_workers_but_bakes_nothing(world, elastic):
+    started = world.start(elastic).cluster
+    world.start(world.pause(started))
+    (hint,) = list_hints(world)
+    assert_mentions(hint, "'compute'", "billed")
+    assert not world.cloud.images
+
+
+def test_dry_run_suggests_baking_for_elastic_workers(world, elastic):
+    check_start(elastic, world.tools, world.store.key_pair(elastic))
+    assert len(list_hints(world)) == 1
+
+
+@pytest.mark.parametrize("template", ["slurm", "similar"])
+def test_baking_is_not_suggested_if_the_workers_have_an_image(world, baking, elastic, template):
+    bake_images(replace(baking, template=template), world.tools, SPECS)
+    world.start(elastic)
+    assert list_hints(world) == []
+
+
+@pytest.mark.parametrize("obstacle", ["playbook", "containers", "overrides", "boot volume"])
+def test_baking_is_not_suggested_if_it_would_not_help(world, elastic, obstacle):
+    def reject(spec):
+        raise UnsupportedError("It boots from a volume.")
+
+    if obstacle == "playbook":
+        world.setup.keys = {}
+    elif obstacle == "containers":
+        world.cloud.shares_kernel = True
+    elif obstacle == "overrides":
+        elastic = replace(elastic, overrides={"image_id": "debian-12"})
+    else:
+        world.cloud.list_all_images, world.cloud.check_boot = world.cloud.list_images, lambda _: None
+        world.cloud.check_capture = reject
+    world.start(elastic)
+    assert list_hints(world) == []
+
+
+def test_first_start_reports_the_outdated_image_of_a_kind_without_nodes(world, baking, elastic):
+    bake_images(baking, world.tools, SPECS)
+    world.setup.keys["compute"] = "another worker"
+    world.start(elastic)
+    (hint,) = list_hints(world)
+    assert_mentions(hint, "out of date", "compute")
 
 
 def test_start_reports_outdated_images_and_continues(world, baking, cluster):

@@ -140,8 +140,11 @@ def apply_baked_images(operation: Operation, requests: Sequence[InstanceRequest]
 def check_baked_images(
     operation: Operation, specs: Collection[NodeSpec]
 ) -> dict[tuple[str, ...], Match | None]:
-    """Match the owner's baked images to node specs, and emit a notice if baking again would help."""
+    """Match the owner's baked images to node specs, and emit a notice if baking would help."""
     cluster, context = operation.cluster, operation.context
+    is_new = operation.starting and not any(node.requested for node in cluster.nodes)
+    elastic = [kind.spec for kind in cluster.elastic.values()] if is_new else []
+    specs = [*specs, *elastic]
     kinds = {spec.kind for spec in specs}
     if not (context.provider.captures_instances and any(map(context.setup.image_key, kinds))):
         return {}
@@ -152,7 +155,9 @@ def check_baked_images(
         operation.warn(f"Cannot list baked images: {error.message}")
         return {}
     if any(image.tags.template == cluster.template for image in images):
-        _suggest_baking(operation, matches)
+        _suggest_baking_again(operation, matches)
+    else:
+        _suggest_baking(operation, [spec for spec in elastic if not matches.get(get_image_selector(spec))])
     return matches
 
 
@@ -172,7 +177,26 @@ def _use_image(operation: Operation, request: InstanceRequest, match: Match | No
     return replace(request, image=match.image.id)
 
 
-def _suggest_baking(operation: Operation, matches: Mapping[tuple[str, ...], Match | None]) -> None:
+def _suggest_baking(operation: Operation, elastic: Sequence[NodeSpec]) -> None:
+    """Tell the user what images would save these elastic kinds, if `bake` can build them."""
+    cluster, context = operation.cluster, operation.context
+    kinds = [f"'{spec.kind}'" for spec in elastic if context.setup.image_key(spec.kind)]
+    if not kinds or context.provider.shares_kernel or cluster.overrides:  # `bake` reads only the template
+        return
+    if isinstance(context.provider, ImageInspector):
+        try:
+            for spec in {spec.kind: spec for spec in cluster.specs}.values():
+                context.provider.check_capture(spec)
+        except CloudProviderError:
+            return
+    operation.note(
+        f"Each new {' or '.join(kinds)} node will spend minutes installing packages while jobs wait. Baking "
+        "installs them once, on a temporary instance of each kind, and saves images that are billed until "
+        f"you delete them. To bake: {CommandLine('bake', cluster.template)}"
+    )
+
+
+def _suggest_baking_again(operation: Operation, matches: Mapping[tuple[str, ...], Match | None]) -> None:
     template = operation.cluster.template
     outdated = {kind for (kind, *_), match in matches.items() if not match}
     partial = {kind for (kind, *_), match in matches.items() if match and match.missing}
