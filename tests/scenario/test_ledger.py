@@ -306,6 +306,17 @@ def test_replacing_the_frontend_makes_the_total_a_lower_bound_even_if_no_worker_
     site.check("at least", 0)
 
 
+def test_dry_run_says_that_it_cannot_ask_a_stopped_frontend_about_the_budget(site):
+    site.start(budget=4)
+    site.wait(1)
+    site.set_all(STOPPED)
+    site.powered_off = "0"  # not by a limit, which only the frontend knows
+    site.wait(5)
+    dry = site.run("start a --dry-run")
+    assert (dry.code, "first starts frontend001" in dry.output) == (4, True)
+    assert "spending is unknown" in site.ok("start a")
+
+
 def test_pause_finds_the_unknown_workers_of_a_deleted_frontend(site):
     site.start()
     site.grow(1)

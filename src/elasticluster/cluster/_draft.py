@@ -81,15 +81,14 @@ class Draft:
         flavors: Mapping[str, FlavorChange] | None = None,
     ) -> StartPlan:
         """Run the preflight checks for starting all nodes, or for adding those named in `only`."""
-        if only is None:
-            self._handle.mirror.check_start()
         has_instances = any(node.instance_id for node in self.record.nodes)
         store = self._handle.store if has_instances else MemoryStore()  # do not persist a generated key
         record = replace(self.record, owner=self.record.owner or self._handle.repository.owner)
         context = replace(self.context(), log=EventLog())
         if only is not None:
             resize.check_quorum(record, context, only)
-        return start.check_start(record, context, store.key_pair(record), specs, only, flavors)
+        with self._handle.mirror.checking_start() if only is None else contextlib.nullcontext():
+            return start.check_start(record, context, store.key_pair(record), specs, only, flavors)
 
     def commit(self) -> None:
         """Apply the edits to the cluster object. The next operation that passes its preflight saves them."""

@@ -201,13 +201,25 @@ class Mirror:
                     self._handle.listener(Warned(warning))
             raise
 
-    def check_start(self) -> None:
-        """For a dry run, raise the error with which :meth:`admit` would reject a start."""
-        record = self._handle.record
+    @contextlib.contextmanager
+    def checking_start(self) -> Iterator[None]:
+        """Enclose a dry run: reject a start as :meth:`admit` would, and say what only the frontend knows."""
+        record, is_stopped = self._handle.record, False
         if record.stored_on:
             listing = list_cluster_instances(record, self._handle.context().provider, strict=True)
-            if record.stored_on not in plan_start(record, listing).present:
+            if frontend := plan_start(record, listing).present.get(record.stored_on):
+                is_stopped = frontend.state is InstanceState.STOPPED
+            else:
                 self._check_promotion(listing)
+        try:
+            yield
+        except LimitError as error:
+            if is_stopped:
+                error.message += (
+                    " This follows from this computer's copy of the record. The real command first starts "
+                    f"{record.stored_on}, whose record may show less."
+                )
+            raise
 
     def check_resize(self) -> None:
         """With the cluster locked, raise the error with which :meth:`admit` would reject a resize."""
