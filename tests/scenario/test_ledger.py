@@ -531,6 +531,18 @@ def test_second_power_off_of_the_frontend_is_not_taken_for_that_of_the_workers(s
     assert not noticed or usage["cost"] == pytest.approx(site.bill, abs=0.1)
 
 
+def test_worker_that_stopped_unnoticed_is_not_taken_to_have_run_until_the_limit(site):
+    site.start_fixed(lifetime="8h")
+    site.wait(2)
+    site.cloud.set_state(early := "toy-3", STOPPED)
+    site.wait(6.01)
+    site.reach_limit("lifetime")
+    site.patch.setattr(MemoryProvider, "console_output", lambda _, key: "" if key == early else site.console)
+    site.wait(1)
+    usage = site.usage()
+    assert (usage["cost_accuracy"], usage["cost"]) == ("at most", pytest.approx(24, abs=0.1))
+
+
 def test_unknown_worker_is_not_taken_to_have_run_until_an_idle_pause(site):
     site.start(pause_when_idle="1h")
     site.grow(1)

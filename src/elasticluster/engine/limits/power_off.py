@@ -56,9 +56,7 @@ def explain_power_off(
         due = [(time, key) for time, key in deadlines if time <= now]
         return PowerOff(due[0][1] if due and now <= due[0][0] + SHUTDOWN_SECONDS else "")
     booted = max(meter.since, span.start)
-    console = ""
-    with contextlib.suppress(CloudProviderError):
-        console = context.provider.console_output(witness.id)
+    console = _read_console(context, witness.id)
     for reason, time in _MARKER_RE.findall(console)[-1:]:
         if int(time) > booted:
             return PowerOff(reason, min(int(time), now))
@@ -71,6 +69,17 @@ def explain_power_off(
     if cluster.limits.pause_when_idle and (not passed or (passed[0] == "budget" and not stopped_at)):
         return PowerOff("idle" if reported else "probably idle", stopped_at)
     return PowerOff(passed[0], stopped_at, is_doubtful=bool(console)) if passed else PowerOff()
+
+
+def has_reported_power_off(context: Context, instance_id: str, since: float) -> bool:
+    """Return whether an instance's console shows that a limit has powered it off after `since`."""
+    return any(int(time) > since for _, time in _MARKER_RE.findall(_read_console(context, instance_id)))
+
+
+def _read_console(context: Context, instance_id: str) -> str:
+    with contextlib.suppress(CloudProviderError):
+        return context.provider.console_output(instance_id)
+    return ""
 
 
 def log_power_off(cluster: ClusterRecord, context: Context, power_off: PowerOff) -> None:

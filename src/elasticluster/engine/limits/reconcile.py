@@ -20,7 +20,13 @@ from elasticluster.engine.limits.ledger import (
     restart_meters,
     start_counting,
 )
-from elasticluster.engine.limits.power_off import SHUTDOWN_SECONDS, PowerOff, explain_power_off, log_power_off
+from elasticluster.engine.limits.power_off import (
+    SHUTDOWN_SECONDS,
+    PowerOff,
+    explain_power_off,
+    has_reported_power_off,
+    log_power_off,
+)
 from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings, Span
 from elasticluster.engine.limits.uptime import get_uptime, mark_settled
 from elasticluster.engine.operation import Context
@@ -223,6 +229,13 @@ class _Reconciler:
         is_due = any(0 <= delay <= SHUTDOWN_SECONDS for delay in delays)
         return span.off if is_due and span.seen == span.off else 0
 
+    def _lasted_until_limit(self, key: str, since: float) -> bool:
+        """Return whether there is evidence that an instance did not stop unnoticed before the others."""
+        span = self._sightings.last(key)
+        if span.off - span.seen <= PRECISION or self._witness == self._listing.get(key):
+            return True
+        return has_reported_power_off(self._context, key, since)
+
     def _close(self, cluster: ClusterRecord, nodes: Sequence[NodeRecord]) -> ClusterRecord:
         reason, _, is_doubtful = self._power_off
         stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
@@ -235,7 +248,8 @@ class _Reconciler:
             # A worker that has no monitor has an idle deadline of its own, which may have passed earlier.
             is_monitored = key in self._original.timers.installed or node.name == cluster.timers.coordinator
             is_in_step = is_monitored or "idle" not in reason
-            if time := went_down and is_in_step and self._find_limit_time(key, since):
+            time = went_down and is_in_step and self._find_limit_time(key, since)
+            if time and self._lasted_until_limit(key, since):
                 sightings.confirm_stop([key], time)
             sightings.limit(key, end := self._find_end(node, since, sightings.last(key)))
             most, fewest = sightings.measure(key, since, end)
