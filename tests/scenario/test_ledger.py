@@ -27,7 +27,7 @@ class Site(Managed):
     def __init__(self, world):
         super().__init__(world)
         self.ok, self.run, self.patch = world.ok, world.run, world._patch
-        self.bill, self.console, self.powered_off, self._elapsed = 0, "", "", 0
+        self.bill, self.consoles, self.powered_off, self._elapsed = 0, {}, "", 0
         make, set_state, output = MemoryService.make, MemoryService.set_state, ParamikoProber.output
 
         def stamp(machine):
@@ -46,7 +46,7 @@ class Site(Managed):
 
         self.patch.setattr(MemoryService, "make", lambda *args: [*map(stamp, make(*args))])
         self.patch.setattr(MemoryService, "set_state", switch)
-        self.patch.setattr(MemoryProvider, "console_output", lambda *_: self.console)
+        self.patch.setattr(MemoryProvider, "console_output", lambda _, key: self.consoles.get(key, ""))
         self.patch.setattr(ParamikoProber, "output", answer)
 
     @property
@@ -70,8 +70,12 @@ class Site(Managed):
             self.cloud.set_state(key, state)
 
     def reach_limit(self, reason):
-        self.console = f"elasticluster-power-off {reason} {self.now:.0f}"
-        self.set_all(STOPPED)
+        for key in [key for key, machine in self.cloud.machines.items() if machine.state is RUNNING]:
+            self.power_off(key, reason)
+
+    def power_off(self, key, reason):
+        self.consoles[key] = f"elasticluster-power-off {reason} {self.now:.0f}"
+        self.cloud.set_state(key, STOPPED)
 
     def pause_unnoticed(self, fault, computer="laptop"):
         """Pause the cluster without a write to the frontend's record."""
@@ -237,7 +241,7 @@ def test_hint_to_resume_before_stopping_saves_the_history(site):
     hint = site.run("stop a --dry-run").find_command("resume")
     for _ in range(2):
         assert "exhausted" in site.run(hint).output
-        site.console = ""
+        site.consoles = {}
         site.wait(1)
     assert "will be lost" not in site.ok("stop a --yes")
     site.check("about", 10)
@@ -486,7 +490,7 @@ def test_cluster_stopped_in_the_cloud_console_does_not_use_up_its_budget(site):
     site.start_fixed(budget=30)
     site.wait(1)
     site.set_all(STOPPED)
-    site.console, site.powered_off = "frontend001 login:", "0"
+    site.consoles, site.powered_off = dict.fromkeys(site.cloud.machines, "login:"), "0"
     site.wait(48)
     assert "Your cluster `a` is ready" in site.ok("resume a")
 
@@ -534,13 +538,32 @@ def test_second_power_off_of_the_frontend_is_not_taken_for_that_of_the_workers(s
 def test_worker_that_stopped_unnoticed_is_not_taken_to_have_run_until_the_limit(site):
     site.start_fixed(lifetime="8h")
     site.wait(2)
-    site.cloud.set_state(early := "toy-3", STOPPED)
+    site.cloud.set_state("toy-3", STOPPED)
     site.wait(6.01)
     site.reach_limit("lifetime")
-    site.patch.setattr(MemoryProvider, "console_output", lambda _, key: "" if key == early else site.console)
     site.wait(1)
     usage = site.usage()
     assert (usage["cost_accuracy"], usage["cost"]) == ("at most", pytest.approx(24, abs=0.1))
+
+
+def test_worker_that_reached_an_earlier_deadline_is_counted_until_then(site):
+    site.start_fixed(lifetime="8h")
+    site.wait(2)
+    site.power_off("toy-3", "lifetime")  # as if it had missed an `extend`
+    site.wait(6.01)
+    site.reach_limit("lifetime")
+    site.wait(1)
+    site.check("about")
+
+
+def test_console_of_a_worker_is_read_once_after_a_limit(site):
+    site.start(compute_nodes=2, lifetime="8h")
+    site.wait(8.01)
+    site.reach_limit("lifetime")
+    site.wait(1)
+    site.check("at least")
+    site.consoles = {site.frontend: site.consoles[site.frontend]}
+    site.check("at least")
 
 
 def test_unknown_worker_is_not_taken_to_have_run_until_an_idle_pause(site):
@@ -562,10 +585,13 @@ def test_workers_of_a_killed_start_are_not_taken_to_have_run_until_an_idle_pause
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("elasticluster.engine.limits.enforce._deliver_limits", die)
         assert site.run("start a").code == KILLED
-    site.wait(2)
+    site.wait(1)
+    for key in ("toy-2", "toy-3"):  # without a monitor, they have idle deadlines of their own
+        site.power_off(key, "idle")
+    site.wait(1)
     site.reach_limit("idle")
     site.wait(1)
-    site.check("at most")
+    site.check("about")
 
 
 def test_guess_from_an_outdated_mirror_is_not_remembered(site):

@@ -71,9 +71,10 @@ def explain_power_off(
     return PowerOff(passed[0], stopped_at, is_doubtful=bool(console)) if passed else PowerOff()
 
 
-def has_reported_power_off(context: Context, instance_id: str, since: float) -> bool:
-    """Return whether an instance's console shows that a limit has powered it off after `since`."""
-    return any(int(time) > since for _, time in _MARKER_RE.findall(_read_console(context, instance_id)))
+def find_reported_power_off(context: Context, instance_id: str, since: float) -> float:
+    """Return when an instance's console last says that a limit powered it off after `since`, or 0."""
+    times = [int(time) for _, time in _MARKER_RE.findall(_read_console(context, instance_id))]
+    return min(times[-1], context.wall_time()) if times and times[-1] > since else 0
 
 
 def _read_console(context: Context, instance_id: str) -> str:

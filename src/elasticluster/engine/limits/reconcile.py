@@ -24,7 +24,7 @@ from elasticluster.engine.limits.power_off import (
     SHUTDOWN_SECONDS,
     PowerOff,
     explain_power_off,
-    has_reported_power_off,
+    find_reported_power_off,
     log_power_off,
 )
 from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRECISION, Sightings, Span
@@ -219,38 +219,26 @@ class _Reconciler:
             self._sightings.confirm_stop([key], power_off.time)
         return power_off
 
-    def _find_limit_time(self, key: str, since: float) -> float:
-        """Return when a limit ended the run that an instance shared with the witness, or 0 if unknown."""
-        witness = self._witness.id if self._witness else ""
-        span = self._sightings.find(witness, max(self._sightings.last(key).seen, since + LAUNCH_TIME))
-        if span == self._sightings.last(witness):
-            return self._power_off.time
-        delays = (span.off - time for time, _ in list_deadlines(self._original))
-        is_due = any(0 <= delay <= SHUTDOWN_SECONDS for delay in delays)
-        return span.off if is_due and span.seen == span.off else 0
-
-    def _lasted_until_limit(self, key: str, since: float) -> bool:
-        """Return whether there is evidence that an instance did not stop unnoticed before the others."""
-        span = self._sightings.last(key)
-        if span.off - span.seen <= PRECISION or self._witness == self._listing.get(key):
-            return True
-        return has_reported_power_off(self._context, key, since)
+    def _date_power_offs(self, nodes: Iterable[NodeRecord]) -> None:
+        """Ask each console for the time, because a node may have stopped long before the witness."""
+        starts = get_starts(self._counted)
+        for node in filter(self._was_up, nodes):
+            span = self._sightings.last(key := self._ids[node.name])
+            if span.off - span.seen > PRECISION and self._find(node.name) != self._witness:
+                since = max(starts[node.name], span.start)
+                if time := find_reported_power_off(self._context, key, since):
+                    self._sightings.confirm_stop([key], time)
 
     def _close(self, cluster: ClusterRecord, nodes: Sequence[NodeRecord]) -> ClusterRecord:
         reason, _, is_doubtful = self._power_off
         stopped = [node for node in nodes if self._is_in(node.name, InstanceState.STOPPED)]
+        if reason:
+            self._date_power_offs(stopped)
         # A mirror may be outdated, so what follows from it must not be remembered as a sighting.
         sightings = Sightings(self._sightings.encode()) if cluster.stored_on else self._sightings
         starts, ends, assumed = get_starts(cluster), {}, {}
         for node in nodes:
             key, since = self._ids[node.name], starts[node.name]
-            went_down = self._is_in(node.name, InstanceState.STOPPED) and self._was_up(node)
-            # A worker that has no monitor has an idle deadline of its own, which may have passed earlier.
-            is_monitored = key in self._original.timers.installed or node.name == cluster.timers.coordinator
-            is_in_step = is_monitored or "idle" not in reason
-            time = went_down and is_in_step and self._find_limit_time(key, since)
-            if time and self._lasted_until_limit(key, since):
-                sightings.confirm_stop([key], time)
             sightings.limit(key, end := self._find_end(node, since, sightings.last(key)))
             most, fewest = sightings.measure(key, since, end)
             ends[node.name], assumed[node.name] = since + most, most - fewest

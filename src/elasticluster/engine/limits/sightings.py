@@ -74,10 +74,6 @@ class Sightings:
     def last(self, key: str) -> Span:
         return self._spans.get(key, [Span(0, 0)])[-1]
 
-    def find(self, key: str, time: float) -> Span:
-        """Return the last span that had started by `time`."""
-        return next((span for span in reversed(self._spans.get(key, ())) if span.start <= time), Span(0, 0))
-
     def observe(self, key: str, instance: Instance | None, since: float, now: float) -> None:
         """Take note of an instance, or of its absence, given when its meter started."""
         spans = self._spans.setdefault(key, [])
