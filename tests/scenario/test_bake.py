@@ -221,6 +221,13 @@ def test_baking_is_not_suggested_if_it_would_not_help(world, elastic, obstacle):
     assert list_hints(world) == []
 
 
+def test_image_that_only_an_override_rules_out_is_not_reported_as_outdated(world, baking, elastic):
+    bake_images(baking, world.tools, SPECS)
+    workers = ElasticKind(spec=replace(COMPUTE, image_id="debian-12"), floor=0, maximum=4)
+    world.start(replace(elastic, overrides={"compute.image_id": "debian-12"}, elastic={"compute": workers}))
+    assert list_hints(world) == []
+
+
 def test_first_start_reports_the_outdated_image_of_a_kind_without_nodes(world, baking, elastic):
     bake_images(baking, world.tools, SPECS)
     world.setup.keys["compute"] = "another worker"
@@ -310,6 +317,17 @@ def test_bake_that_exceeds_the_cloud_quota_leaves_no_resources(world, baking):
     world.cloud.refused = QuotaError("No more machines.")
     with pytest.raises(QuotaError):
         bake_images(baking, world.tools, SPECS)
+    assert nothing_is_left(world)
+
+
+def test_images_are_built_in_turn_if_the_quota_allows_only_one_instance(world, baking):
+    def preflight(_cluster, requests, _tell):
+        if len(world.cloud.machines) + sum(len(request.names) for request in requests) > 1:
+            raise QuotaError("No more machines.")
+
+    world.cloud.preflight = preflight
+    frontend, compute = bake_images(baking, world.tools, SPECS)
+    assert {frontend.image.id, compute.image.id} == world.cloud.images.keys()
     assert nothing_is_left(world)
 
 

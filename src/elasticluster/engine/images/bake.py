@@ -29,7 +29,7 @@ from elasticluster.engine.images.selection import (
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.start import bring_up_nodes
-from elasticluster.exceptions import UnsupportedError
+from elasticluster.exceptions import QuotaError, UnsupportedError
 from elasticluster.model import ClusterRecord, NodeSpec, PreparedImage
 
 _NOT_LISTED = "The image was created, but the cloud does not list it."
@@ -84,10 +84,9 @@ def bake_images(
     if isinstance(context.provider, ImageInspector):
         for recipe in missing:
             context.provider.check_capture(recipe.spec)
-    operation = plan_builders(cluster, context, missing)
-    errors = _build_images(operation, missing) if missing else {}
+    errors, bases = _build_within_quota(cluster, context, missing) if missing else ({}, {})
     seconds = context.clock.now() - start
-    built = [recipe.with_base_image(operation.bases.get(recipe.spec.kind, "")) for recipe in missing]
+    built = [recipe.with_base_image(bases.get(recipe.spec.kind, "")) for recipe in missing]
     found = existing | _find_current_images(cluster, built, context)
     errors = {item.spec.kind: _NOT_LISTED for item in built if item.kinds not in found} | errors
     _remove_outdated(Operation(cluster, context), [image.id for image in found.values()], errors)
@@ -178,6 +177,26 @@ def _list_baked_images(provider: CloudProvider, owner: str) -> list[PreparedImag
     images = [image for image in list_all_images(provider) if image.tags.owner == owner]
     baked = (image for image in images if not is_cache_key(image.key))
     return sorted(baked, key=lambda image: (image.tags.kind, image.tags.created))
+
+
+def _build_within_quota(
+    cluster: ClusterRecord, context: Context, recipes: Sequence[Recipe]
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Build the images at once, or else in turn. Return the errors and the base images, by node kind."""
+    operation = plan_builders(cluster, context, recipes)
+    try:
+        return _build_images(operation, recipes), {**operation.bases}
+    except QuotaError:
+        if len(recipes) == 1:
+            raise
+    operation.note("The quota has no room for all build instances at once, so they will run in turn.")
+    errors: dict[str, str] = {}
+    bases: dict[str, str] = {}
+    for recipe in recipes:
+        operation = plan_builders(cluster, context, [recipe])
+        errors |= _build_images(operation, [recipe])
+        bases |= operation.bases
+    return errors, bases
 
 
 def _build_images(operation: Operation, recipes: Sequence[Recipe]) -> dict[str, str]:

@@ -154,6 +154,8 @@ def check_baked_images(
     except CloudProviderError as error:
         operation.warn(f"Cannot list baked images: {error.message}")
         return {}
+    if cluster.overrides:  # `bake` reads only the template
+        return matches
     if any(image.tags.template == cluster.template for image in images):
         _suggest_baking_again(operation, matches)
     else:
@@ -181,7 +183,7 @@ def _suggest_baking(operation: Operation, elastic: Sequence[NodeSpec]) -> None:
     """Tell the user what images would save these elastic kinds, if `bake` can build them."""
     cluster, context = operation.cluster, operation.context
     kinds = [f"'{spec.kind}'" for spec in elastic if context.setup.image_key(spec.kind)]
-    if not kinds or context.provider.shares_kernel or cluster.overrides:  # `bake` reads only the template
+    if not kinds or context.provider.shares_kernel:
         return
     if isinstance(context.provider, ImageInspector):
         try:
