@@ -45,11 +45,13 @@ def sum_demand(demands: Iterable[Mapping[Quota, int]], counts: Iterable[int]) ->
 def describe_quota_limits(
     cluster: ClusterRecord, requests: Sequence[InstanceRequest], provider: QuotaProvider
 ) -> Iterator[str]:
-    """Yield a warning for each elastic kind that cannot reach its maximum once `requests` are launched."""
+    """Yield warnings about elastic kinds that cannot reach their maximum once `requests` are launched."""
     specs = [*(request.spec for request in requests), *(kind.spec for kind in cluster.elastic.values())]
     demands = provider.measure_quotas(specs)
     planned = sum_demand(demands[: len(requests)], (len(request.names) for request in requests))
-    for (kind, scaling), demand in zip(cluster.elastic.items(), demands[len(requests) :], strict=True):
+    per_node = dict(zip(cluster.elastic, demands[len(requests) :], strict=True))
+    for kind, demand in per_node.items():
+        scaling = cluster.elastic[kind]
         room = {
             quota: max(quota.limit - quota.used - planned[quota], 0) // amount
             for quota, amount in demand.items()
@@ -64,4 +66,20 @@ def describe_quota_limits(
                 f"'{kind}' nodes (`{kind}_nodes_max`), so jobs that need more will wait. Of {quota.limit} "
                 f"{quota.name}, {quota.used + planned[quota]} are in use once the cluster has started, and "
                 f"each further node needs {demand[quota]}. {quota.hint}"
+            )
+    yield from _describe_shared_limits(cluster, per_node, planned)
+
+
+def _describe_shared_limits(
+    cluster: ClusterRecord, per_node: Mapping[str, Mapping[Quota, int]], planned: Counter[Quota]
+) -> Iterator[str]:
+    """Yield a warning for each quota that is too small for several kinds together."""
+    absent = {kind: max(cluster.elastic[kind].maximum - len(cluster.of_kind(kind)), 0) for kind in per_node}
+    for quota, amount in sum_demand(per_node.values(), absent.values()).items():
+        kinds = [f"'{kind}'" for kind, demand in per_node.items() if absent[kind] and demand.get(quota)]
+        needed = quota.used + planned[quota] + amount
+        if len(kinds) > 1 and 0 <= quota.limit < needed:
+            yield (
+                f"The {' and '.join(kinds)} nodes share the {quota.whose}'s quota of {quota.limit} "
+                f"{quota.name}, and need {needed} to reach their maximums together. {quota.hint}"
             )
