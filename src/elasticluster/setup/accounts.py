@@ -50,6 +50,11 @@ def _check_reuse(users: list[tuple[str, int | None]], former: Mapping[str, int |
             )
 
 
+def read_guest_names(variables: Mapping[str, Json]) -> list[str]:
+    """Return the account names that the guests get, unless they are taken."""
+    return [guest["user"] for guest in _read(variables, GUESTS) or ()]
+
+
 def count_guests(variables: Mapping[str, Json]) -> int:
     return len(_read(variables, GUESTS) or ())
 

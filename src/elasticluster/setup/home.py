@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord, Json
-from elasticluster.setup.accounts import read_gids, read_users
+from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value
@@ -83,7 +83,7 @@ def check_mount_points(
         return
     owners = {*(spec.image_user for spec in cluster.specs), *cluster.former_users}
     for variables in settings.kind_vars.values():
-        owners.update(read_users(variables), read_gids(variables))
+        owners.update(read_users(variables), read_gids(variables), read_guest_names(variables))
     homes = tuple(f"/home/{owner}/" for owner in owners)
     is_new = not any(node.requested for node in cluster.nodes)  # volumes cannot be moved later
     rejected = []

@@ -50,6 +50,11 @@ def test_mount_point_inside_a_home_directory_is_rejected(check, point):
     assert f"common_mounts: cannot mount '{point}'" in problem
 
 
+def test_mount_point_inside_a_guests_home_directory_is_rejected(check):
+    (problem,) = check(f"global_var_common_guests=3\n{mount('/home/guest01/a')}")
+    assert "cannot mount '/home/guest01/a'" in problem
+
+
 def test_volume_inside_a_home_directory_is_rejected(check):
     (problem,) = check(cluster="volumes=results:10:/home/debian/results")
     assert "volumes: cannot mount '/home/debian/results'" in problem
