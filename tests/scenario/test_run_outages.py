@@ -52,7 +52,10 @@ def count_agents():
 
 
 def is_here(pid):
-    return os.path.realpath(f"/proc/{pid}/cwd") == str(Path.cwd())
+    try:
+        return Path(f"/proc/{pid}/cwd").readlink() == Path.cwd()
+    except OSError:  # it has exited, or belongs to another user
+        return False
 
 
 def detach(world):
