@@ -236,7 +236,9 @@ def test_first_start_reports_the_outdated_image_of_a_kind_without_nodes(world, b
     assert_mentions(hint, "out of date", "compute")
 
 
-def test_start_reports_outdated_images_and_continues(world, baking, cluster):
+@pytest.mark.parametrize("overrides", [{}, {"lifetime": "3h", "compute_nodes": "2"}])
+def test_start_reports_outdated_images_and_continues(world, baking, cluster, overrides):
+    cluster = replace(cluster, overrides=overrides)
     bake_images(baking, world.tools, SPECS)
     world.setup.keys["compute"] = "another worker"
     assert world.start(cluster).verdict is Verdict.READY

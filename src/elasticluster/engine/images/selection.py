@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol, runtime_checkable
@@ -12,6 +13,9 @@ from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider, SetupProvider
 from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
 from elasticluster.model import InstanceRequest, NodeSpec, PreparedImage
+
+_IMAGE_KEY_RE = re.compile(r"^(cloud|login|setup)$|flavor|image_|playbook|region|_groups$|_var_")
+"""Matches the configuration keys that can change which image a node needs."""
 
 
 @runtime_checkable
@@ -154,7 +158,7 @@ def check_baked_images(
     except CloudProviderError as error:
         operation.warn(f"Cannot list baked images: {error.message}")
         return {}
-    if cluster.overrides:  # `bake` reads only the template
+    if any(map(_IMAGE_KEY_RE.search, cluster.overrides)):  # `bake` reads only the template
         return matches
     if any(image.tags.template == cluster.template for image in images):
         _suggest_baking_again(operation, matches)
