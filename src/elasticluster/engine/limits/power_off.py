@@ -57,9 +57,8 @@ def explain_power_off(
         return PowerOff(due[0][1] if due and now <= due[0][0] + SHUTDOWN_SECONDS else "")
     booted = max(meter.since, span.start)
     console = _read_console(context, witness.id)
-    for reason, time in _MARKER_RE.findall(console)[-1:]:
-        if int(time) > booted:
-            return PowerOff(reason, min(int(time), now))
+    if (marked := _parse_marker(console, booted, now)).time:
+        return marked
     if coordinator.state is NodeState.PAUSED if reported is None else reported <= booted:
         return PowerOff(cluster.paused_by)
     # If it has been restarted, as by a failed `resume`, the other nodes may have stopped much earlier.
@@ -73,8 +72,14 @@ def explain_power_off(
 
 def find_reported_power_off(context: Context, instance_id: str, since: float) -> float:
     """Return when an instance's console last says that a limit powered it off after `since`, or 0."""
-    times = [int(time) for _, time in _MARKER_RE.findall(_read_console(context, instance_id))]
-    return min(times[-1], context.wall_time()) if times and times[-1] > since else 0
+    return _parse_marker(_read_console(context, instance_id), since, context.wall_time()).time
+
+
+def _parse_marker(console: str, since: float, now: float) -> PowerOff:
+    for reason, time in _MARKER_RE.findall(console)[-1:]:
+        if int(time) > since:
+            return PowerOff(reason, min(int(time), now))
+    return PowerOff()
 
 
 def _read_console(context: Context, instance_id: str) -> str:
