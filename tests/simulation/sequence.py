@@ -217,7 +217,7 @@ class Sequence:
     def run_after_dry_run(self, command, crash):
         dry = self.run(f"{command} --dry-run").result
         step = self.run(command, crash)
-        if step.result.code not in (dry.code, KILLED) and "whose record may show less" in dry.output:
+        if step.result.code not in (dry.code, KILLED) and "The real command first starts" in dry.output:
             assert "to read the cluster's record" in step.result.output, "the frontend was not asked"
         elif step.result.code != KILLED and (dry.code or step.result.code in REJECTED):
             assert step.result.code == dry.code, "the dry run and the real run disagree"

@@ -216,8 +216,8 @@ class Mirror:
         except LimitError as error:
             if is_stopped:
                 error.message += (
-                    " This follows from this computer's copy of the record. The real command first starts "
-                    f"{record.stored_on}, whose record may show less."
+                    " A dry run has only this computer's copy of the record. The real command first starts "
+                    f"{record.stored_on} to read what was spent, and continues if that is within the budget."
                 )
             raise
 
