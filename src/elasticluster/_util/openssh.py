@@ -29,6 +29,12 @@ NOTHING: Mapping[str, str] = MappingProxyType({})
 UNATTENDED: Mapping[str, str] = MappingProxyType({"BatchMode": "yes", "ConnectTimeout": "10"})
 """Settings for non-interactive connections."""
 
+CHEAP_KEY_EXCHANGE: Mapping[str, str] = MappingProxyType({"KexAlgorithms": "-sntrup761*"})
+"""Turns off OpenSSH 9's default key exchange, which takes ten times the CPU time of the rest of a login.
+
+Its post-quantum successor, ML-KEM, is cheap and stays enabled.
+"""
+
 
 def settings(
     target: SshTarget, known_hosts: str, gateway_settings: Mapping[str, str] = NOTHING
@@ -60,6 +66,12 @@ def settings(
     return result
 
 
+def select_key_exchange(target: SshTarget) -> Mapping[str, str]:
+    """Return the cheap key exchange for a node on this computer, since nobody can record its traffic."""
+    is_local = target.host in ("127.0.0.1", "::1") and not (target.proxy_command or target.via)
+    return CHEAP_KEY_EXCHANGE if is_local else NOTHING
+
+
 def connection_options(
     target: SshTarget,
     known_hosts: str,
@@ -71,8 +83,8 @@ def connection_options(
     Raises:
         UsageError: OpenSSH cannot use a path.
     """
-    port = {"Port": str(target.port)}
-    generated = options({**port, **settings(target, known_hosts, extra_settings), **extra_settings})
+    defaults = {"Port": str(target.port), **select_key_exchange(target)}
+    generated = options({**defaults, **settings(target, known_hosts, extra_settings), **extra_settings})
     return [*NO_FILES, *given, *generated]
 
 

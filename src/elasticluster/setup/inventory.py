@@ -6,7 +6,15 @@ import shlex
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from elasticluster._util.openssh import NO_FILES, NOTHING, UNATTENDED, escape_tokens, options, quote_path
+from elasticluster._util.openssh import (
+    NO_FILES,
+    NOTHING,
+    UNATTENDED,
+    escape_tokens,
+    options,
+    quote_path,
+    select_key_exchange,
+)
 from elasticluster._util.openssh import settings as settings_of
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.scaling.kinds import list_free_names
@@ -172,7 +180,7 @@ def _ssh_arguments(target: SshTarget, job: SetupJob, gateway_options: Mapping[st
     overrides = {**UNATTENDED, "IdentitiesOnly": "yes"}  # many agent keys would exceed MaxAuthTries
     ssh_settings = settings_of(target, job.known_hosts_path, {**UNATTENDED, **gateway_options})
     ssh_settings.pop("IdentityFile", None)
-    return shlex.join(options({**ssh_settings, **overrides}))
+    return shlex.join(options({**ssh_settings, **select_key_exchange(target), **overrides}))
 
 
 def _build_connection_vars(job: SetupJob, settings: Settings) -> dict[str, Json]:

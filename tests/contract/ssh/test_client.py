@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -36,6 +37,19 @@ def run(command: list[str], text: str = "") -> subprocess.CompletedProcess[str]:
 @pytest.mark.parametrize("flag", "4aCgknqTvxy")
 def test_ssh_flag_does_not_consume_the_command(server: Any, known_hosts: Path, flag: str) -> None:
     assert run(ssh_command(server.target(), str(known_hosts), [f"-{flag}", "echo", "hi"])).stdout == "hi\n"
+
+
+@pytest.mark.parametrize(
+    ("route", "is_offered"),
+    [
+        ({"host": "127.0.0.1"}, False),
+        ({"host": "node.invalid"}, True),
+        ({"host": "127.0.0.1", "proxy_command": "false"}, True),
+    ],
+)
+def test_slow_key_exchange_is_skipped_only_for_nodes_on_this_computer(server, known_hosts, route, is_offered):
+    command = ssh_command(replace(server.target(), **route), str(known_hosts), ["-G"])  # does not connect
+    assert ("sntrup761" in run(command).stdout) == is_offered
 
 
 def test_ssh_runs_command_and_returns_exit_status(server: Any, known_hosts: Path) -> None:

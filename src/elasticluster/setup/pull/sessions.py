@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
-from elasticluster._util.openssh import ENVIRONMENT, UNATTENDED, build_ssh_argv, share
+from elasticluster._util.openssh import CHEAP_KEY_EXCHANGE, ENVIRONMENT, UNATTENDED, build_ssh_argv, share
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import ReplyError, convert_reply, decode_reply, reject_reply
 from elasticluster._util.subprocesses import child
@@ -39,9 +39,7 @@ _SSH_SETTINGS = {
     **UNATTENDED,
     "ServerAliveInterval": "10",
     "ServerAliveCountMax": "6",
-    # OpenSSH 9's default key exchange costs more CPU time than everything else we do for a worker. Its
-    # post-quantum successor, ML-KEM, is cheap and stays enabled. A node with no other choice is pushed.
-    "KexAlgorithms": "-sntrup761*",
+    **CHEAP_KEY_EXCHANGE,  # a node that offers no other is pushed
 }
 _MAX_SESSIONS = 250
 _MEMORY_PER_SESSION = 2**23  # several times what ssh uses, because a small frontend also runs a controller
