@@ -132,6 +132,18 @@ def test_dependency_is_restarted_before_the_service_that_requires_it(node, files
     assert [line.split()[1] for line in told(node) if line.startswith("restart")] == restarted
 
 
+def test_service_and_its_dependency_share_one_daemon_reload(node):
+    (node / "enabled").unlink()
+    (node / "active").unlink()
+    run_module(PLAYBOOKS / "library/elasticluster_service.py", node, name="slurmd", requires={"munge": []})
+    assert told(node) == [
+        "enable --quiet --no-reload munge slurmd",
+        "daemon-reload",
+        "restart munge",
+        "restart slurmd",
+    ]
+
+
 @pytest.mark.parametrize(
     ("written", "calls"), [(5, []), (15, ["daemon-reload", "reload-or-restart pbs"])], ids=["before", "after"]
 )

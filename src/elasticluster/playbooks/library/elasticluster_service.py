@@ -128,21 +128,27 @@ def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
     return outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
 
 
-def run(service: Service, files: list[str], on_change: str = "restart", *, check_mode: bool) -> bool:
-    """Enable and start, restart or reload the service, and return whether anything changed."""
-    state = service.wait_for_startup()
-    enabled = state["UnitFileState"] not in ("", "disabled")
-    current = state["ActiveState"] == "active" and not is_outdated(state, files, on_change)
+def run(services: list[tuple[Service, list[str], str]], *, check_mode: bool) -> bool:
+    """Enable the services, then start, restart or reload each in turn. Return whether anything changed."""
+    disabled, stale, needs_reload = [], [], False
+    for service, files, on_change in services:
+        state = service.wait_for_startup()
+        needs_reload |= state["NeedDaemonReload"] == "yes"
+        if state["UnitFileState"] in ("", "disabled"):
+            disabled.append(service.name)
+        if state["ActiveState"] != "active" or is_outdated(state, files, on_change):
+            stale.append((service, "reload-or-restart" if on_change == "reload" else "restart"))
+    changed = bool(disabled or stale)
     if check_mode:
-        return not (enabled and current)
-    if not enabled:
-        run_command("systemctl", "enable", "--quiet", "--no-reload", service.name)
-    if not (enabled and current) or state["NeedDaemonReload"] == "yes":
+        return changed
+    if disabled:
+        run_command("systemctl", "enable", "--quiet", "--no-reload", *disabled)
+    if changed or needs_reload:
         run_command("systemctl", "daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
-    verb = "reload-or-restart" if on_change == "reload" else "restart"
-    if not current and run_command("systemctl", verb, service.name).returncode:
-        service.fail("failed to start")
-    return not (enabled and current)
+    for service, verb in stale:
+        if run_command("systemctl", verb, service.name).returncode:
+            service.fail("failed to start")
+    return changed
 
 
 def wait(service: Service, command: str, timeout: int) -> None:
@@ -170,10 +176,8 @@ def apply(params: dict[str, Any]) -> dict[str, Any]:
         return {"changed": False, "elasticluster_warning": warning}
     if params["on_change"] == "report" and is_outdated(service.state(), params["files"], "report"):
         return {"changed": False, "outdated": True}
-    required = [
-        run(Service(name), files, check_mode=check_mode) for name, files in params["requires"].items()
-    ]
-    changed = run(service, params["files"], params["on_change"], check_mode=check_mode) or any(required)
+    required = [(Service(name), files, "restart") for name, files in params["requires"].items()]
+    changed = run([*required, (service, params["files"], params["on_change"])], check_mode=check_mode)
     if params["ready"] and not check_mode:
         wait(service, params["ready"], params["timeout"])
     return {"changed": changed}
