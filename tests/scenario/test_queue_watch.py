@@ -8,11 +8,14 @@ from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
 from elasticluster.cluster import Autoscaler, _queue_watch
+from elasticluster.cluster._handle import Handle
 from elasticluster.conf import make_creator
+from elasticluster.ssh.runner import Runner
 
 
 class FakeFileWatch:
-    def __init__(self, queues, delay):
+    def __init__(self, queues, delay, quiet):
+        self.quiet = quiet
         self.queues, self.delay, self.changed, self.closed = queues, delay, False, False
 
     def close(self):
@@ -138,3 +141,27 @@ def test_autoscaler_stops_watching_the_queue_if_a_queue_check_fails(watched):
     watched.scheduler.mangle = str.upper
     assert not watched.change_queue(1)
     assert [watch.closed for watch in watched.watches] == [True]
+
+
+@pytest.mark.parametrize(("are_containers", "seconds"), [(False, 0.8), (True, 0.3)])
+def test_autoscaler_waits_longer_for_more_submissions_if_nodes_boot_slowly(
+    watched, monkeypatch, are_containers, seconds
+):
+    monkeypatch.setattr(MemoryProvider, "shares_kernel", are_containers)
+    watched.autoscaler.step()
+    assert watched.watches[-1].quiet == seconds
+
+
+def test_autoscaler_keeps_its_connections_while_it_scales_and_reloads(watched, monkeypatch):
+    closed = []
+    monkeypatch.setattr(Runner, "close", lambda _runner: closed.append(True))
+    creator = make_creator(watched.world.storage().with_name("config"))
+    watched.autoscaler._reload = lambda: creator.load_cluster("a")
+    before = Handle.of(watched.autoscaler.cluster)
+    watched.scheduler.submit(1)
+    watched.autoscaler.step()
+    watched.autoscaler.step()
+    after = Handle.of(watched.autoscaler.cluster)
+    assert watched.size == 1
+    assert after is not before
+    assert (after.runner, closed) == (before.runner, [])

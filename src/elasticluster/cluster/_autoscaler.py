@@ -230,7 +230,7 @@ class Autoscaler:
         if self._reload and self._needs_reload:
             loaded = self._reload()
             if loaded.uuid == self.cluster.uuid:
-                loaded.listener = self.cluster.listener
+                loaded.listener, Handle.of(loaded).runner = self.cluster.listener, self._handle.runner
                 self.cluster, self._needs_reload = loaded, False
         scale = Scale(self._handle)
         now, deadline = scale.now(), self._shutdown_deadline

@@ -22,6 +22,7 @@ from elasticluster.ssh.runner import Runner, Session
 
 _LEASE = 60  # seconds for which the remote command survives a connection that was lost without being closed
 _MAX_REPLY = 2**20  # bytes, including whatever the login shell prints
+_QUIET, _QUIET_FOR_CONTAINERS = 0.8, 0.3  # seconds; jobs that miss a round wait until its nodes have joined
 _MIN_DELAY = 1  # seconds between a round or a check and the next check
 _MAX_DUTY_CYCLE = 0.05  # the share of the time that needless checks may take
 _MIN_COST = 5  # seconds of that budget that even a quick check uses
@@ -59,7 +60,8 @@ class QueueWatch:
         can_grow = any(len(record.of_kind(kind)) < limits.maximum for kind, limits in record.elastic.items())
         if planned.queues and can_grow:
             delay = max(_MIN_DELAY, self._budget_spent_until - _CREDIT - scale.now())
-            self._current = scale, planned, FileWatch(planned.queues, delay)
+            quiet = _QUIET_FOR_CONTAINERS if handle.cloud_provider.shares_kernel else _QUIET
+            self._current = scale, planned, FileWatch(planned.queues, delay, quiet)
 
     def stop(self) -> None:
         if self._current:
@@ -92,10 +94,12 @@ class FileWatch:
 
     Args:
         delay: seconds before connecting. Changes during that time are reported afterward.
+        quiet: the pause in seconds that ends a burst of submissions.
     """
 
-    def __init__(self, queues: Mapping[QueueFiles, SshTarget], delay: float) -> None:
+    def __init__(self, queues: Mapping[QueueFiles, SshTarget], delay: float, quiet: float) -> None:
         self.changed = False
+        self._quiet = quiet
         self._closed = threading.Event()
         self._sessions: dict[QueueFiles, Session] = {}
         for files, target in queues.items():
@@ -110,7 +114,7 @@ class FileWatch:
     def _watch(self, files: QueueFiles, target: SshTarget, delay: float) -> None:
         if self._closed.wait(delay):
             return
-        argv = build_script_argv(PLAYBOOKS / "watch.py", [files.since, _LEASE, *files.patterns])
+        argv = build_script_argv(PLAYBOOKS / "watch.py", [files.since, _LEASE, self._quiet, *files.patterns])
         command = RemoteCommand(argv, root=True)
         try:
             with Runner() as runner:  # its own, because leaving a session early closes the connection

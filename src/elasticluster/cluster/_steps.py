@@ -55,8 +55,9 @@ def operation(
     recorder = Recorder(handle, "scaling" if scaling else "command")
     with contextlib.ExitStack() as stack:
         stack.enter_context(handle.lock())
-        handle.runner.close()  # an operation may reboot nodes, or change the login user's groups
-        stack.callback(handle.runner.close)
+        if not scaling:  # other operations may reboot nodes, or change the login user's groups
+            handle.runner.close()
+            stack.callback(handle.runner.close)
         admitted = stack.enter_context(handle.mirror.admit(action, flavors))
         if not scaling:
             stack.enter_context(recorder.command(admitted, nodes))

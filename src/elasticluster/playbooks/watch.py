@@ -1,7 +1,8 @@
 # ruff: noqa: INP001 - runs on nodes
 """Wait until a scheduler has written to its queue files, without querying the scheduler.
 
-Arguments: the Unix time of the last query, a timeout in seconds, and the files' glob patterns.
+Arguments: the Unix time of the last query, a timeout, the pause that ends a burst of submissions (both in
+seconds), and the files' glob patterns.
 """
 
 from __future__ import annotations
@@ -11,13 +12,12 @@ import glob
 import select
 import sys
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import report
 
 POLL_SECONDS = 0.1
-QUIET_SECONDS = 0.8  # a pause this long ends a burst of submissions
 MAX_BURST_SECONDS = 8
 
 
@@ -31,13 +31,15 @@ def read_last_change(patterns: Iterable[str]) -> float:
     return max((changed for changed in times if changed <= now), default=0)
 
 
-def wait_for_change(since: float, timeout: float, patterns: list[str], sleep: Callable[[], object]) -> bool:
+def wait_for_change(
+    since: float, timeout: float, quiet: float, patterns: Sequence[str], sleep: Callable[[], object]
+) -> bool:
     """Wait for the end of a burst of changes after `since`, and return whether there was one."""
     deadline, changed = time.monotonic() + timeout, False
     while time.monotonic() < deadline:
         last = read_last_change(patterns)
         if last > since:
-            if time.time() - last >= QUIET_SECONDS:
+            if time.time() - last >= quiet:
                 return True
             if not changed:
                 deadline, changed = time.monotonic() + MAX_BURST_SECONDS, True
@@ -53,7 +55,10 @@ def sleep_while_connected() -> None:
         sys.exit()
 
 
+def main(since: str, timeout: str, quiet: str, *patterns: str) -> None:
+    changed = wait_for_change(float(since), float(timeout), float(quiet), patterns, sleep_while_connected)
+    report(changed=changed)
+
+
 if __name__ == "__main__":
-    report(
-        changed=wait_for_change(float(sys.argv[1]), float(sys.argv[2]), sys.argv[3:], sleep_while_connected)
-    )
+    main(*sys.argv[1:])

@@ -18,7 +18,7 @@ def start_watch(server, tmp_path):
 
     def start():
         files = QueueFiles(patterns=(f"{tmp_path}/it's a queue.*",), since=time.time() - 1)
-        watches.append(FileWatch({files: server.target(host_keys=(server.host_key,))}, 0))
+        watches.append(FileWatch({files: server.target(host_keys=(server.host_key,))}, 0, 0.3))
         return watches[-1]
 
     yield start

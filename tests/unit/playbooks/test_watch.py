@@ -25,7 +25,9 @@ def wait(tmp_path, monkeypatch):
                 (tmp_path / "log.1").touch()
                 os.utime(tmp_path / "log.1", (clock.time(), clock.time()))
 
-        return watch.wait_for_change(START, 60, [f"{tmp_path}/log.*", "/missing"], sleep), clock.ticks / 10
+        return watch.wait_for_change(
+            START, 60, 0.8, [f"{tmp_path}/log.*", "/missing"], sleep
+        ), clock.ticks / 10
 
     return wait
 
