@@ -9,7 +9,7 @@ The first start of each template determines the baseline's packages, and the ben
 clusters end up with different ones. That start may also build the node image; a median of three ignores this.
 
 With `--cache`, it instead times the first and second start with the image cache, and compares them with an
-earlier commit, which has no cache, and with the script.
+earlier commit's first start and with the script.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ ssh_to=frontend
 """
 BY_HAND = {"plain": 10.8, "accounting": 19.5}  # seconds from SSH availability to job completion, idle host
 GOALS = {("bare", True): 1.3, ("baked", True): 4.0}  # maximum ratio to the baseline
-FIRST_START_GOAL, SECOND_START_GOAL = 1.15, 0.4  # ratios to the earlier commit and to the script
+FIRST_START_GOAL, SECOND_START_GOAL = 0.87, 0.4  # ratios to the earlier commit and to the script
 JOB = "timeout 60 srun -N2 hostname"
 FRONTEND, WORKER = "frontend001", "compute001"
 
@@ -270,6 +270,15 @@ def judge(rows: list[Row]) -> bool:
     return all(met)
 
 
+@contextmanager
+def empty_cache() -> Iterator[None]:
+    try:
+        with patch.dict(os.environ, ELASTICLUSTER_IMAGE_CACHE_GB="10"):
+            yield
+    finally:
+        quiet("elasticluster", "gc", "--images", "--cloud", "local", "--yes")  # only this user's
+
+
 def measure_cache(home: Path, commit: str, rounds: int) -> dict[str, list[float]]:
     """Time the earlier commit, the script, and two starts from an empty cache, in turn."""
     name = TEMPLATES[True]
@@ -278,17 +287,14 @@ def measure_cache(home: Path, commit: str, rounds: int) -> dict[str, list[float]
     with patch.dict(os.environ, earlier):
         configure(home / "earlier")
     samples: dict[str, list[float]] = {"earlier": [], "script": [], "first": [], "second": []}
+    parts = recipe(name)
     for number in range(1, rounds + 1):
-        with patch.dict(os.environ, earlier):
-            parts = recipe(name)
-        samples["earlier"].append(parts.seconds)
+        with patch.dict(os.environ, earlier), empty_cache():
+            samples["earlier"].append(product(name, "cached", parts.bare))
         samples["script"].append(floor(parts, "-a"))
-        try:
-            with patch.dict(os.environ, ELASTICLUSTER_IMAGE_CACHE_GB="10"):
-                for start in ("first", "second"):
-                    samples[start].append(product(name, "cached", parts.bare))
-        finally:
-            quiet("elasticluster", "gc", "--images", "--cloud", "local", "--yes")  # only this user's
+        with empty_cache():
+            for start in ("first", "second"):
+                samples[start].append(product(name, "cached", parts.bare))
         print(
             f"round {number}:", ", ".join(f"{key} {all_[-1]} s" for key, all_ in samples.items()), flush=True
         )

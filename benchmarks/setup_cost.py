@@ -26,8 +26,8 @@ CLUSTER = "slurm"
 SMALL, LARGE, ADD, REPEAT, FULL = "small start", "large start", "add one", "repeated setup", "job on all"
 CPU = "CPU per extra worker"
 GOALS = {  # maximum ratios, by version and baseline
-    ("checkout", "a8d6ee0"): {CPU: 0.25, ADD: 0.5, REPEAT: 0.5, LARGE: 1},
-    ("pull mode", "dc28b0ab"): {CPU: 0.3},
+    ("checkout", "59ff8519"): {CPU: 0.87, **dict.fromkeys((SMALL, LARGE, ADD, REPEAT), 1.1)},
+    ("pull mode", "59ff8519"): {CPU: 0.3},
 }
 
 
