@@ -5,6 +5,9 @@ import re
 
 _TOTAL_RE = re.compile(r"(?:Cost so far:|has spent) +(about|at least|at most) (\d+\.\d+)")
 _EXHAUSTED_RE = re.compile(r"is exhausted\. It has spent .*? of (\d+\.\d+)")
+_PAST_ERROR_RE = re.compile(
+    r"(adding them failed: |waiting to retry adding \S+ nodes: ).*"
+)
 _GAP_RE = re.compile(r"cost|scaling|power-offs|spending", re.IGNORECASE)
 
 
@@ -14,7 +17,8 @@ def parse_json(output):
 
 
 def check_messages(site, uuid, output):
-    """Check the totals in any command's output."""
+    """Check the totals in any command's output, except in the autoscaler's quotations of its last error."""
+    output = _PAST_ERROR_RE.sub("", output)
     for label, amount in _TOTAL_RE.findall(output):
         site.bill.check_total(uuid, float(amount), label, states_gap=_warns_of_gap(output))
     for budget in _EXHAUSTED_RE.findall(output):
