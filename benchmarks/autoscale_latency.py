@@ -100,12 +100,13 @@ def split_phases(*times: float | str) -> Sample:
 def start_by_hand(ssh: Sequence[str], worker: str) -> Sample:
     quiet(*ssh, "sudo scontrol update NodeName=compute001 State=DOWN Reason=benchmark")
     quiet("docker", "stop", worker)
-    quiet(*ssh, SUBMIT)
-    began = time.time()
-    quiet("docker", "start", worker)
-    booted, *services, job = map(float, quiet(*ssh, COLLECT).split())
+    with subprocess.Popen([*ssh, f"{SUBMIT} && {COLLECT}"], stdout=subprocess.PIPE, text=True) as job:
+        time.sleep(3)  # for the login and the submission
+        began = time.time()
+        quiet("docker", "start", worker)
+        _, booted, sshd, slurmd, started = map(float, job.communicate()[0].split())
     quiet(*ssh, 'until test -z "$(squeue --noheader)"; do sleep 0.5; done')
-    return split_phases(began, began, booted, min(services), services[1], job)
+    return split_phases(began, began, booted, min(sshd, slurmd), slurmd, started)
 
 
 def start_by_autoscaler(command: Sequence[str], ssh: Sequence[str], delay: float) -> Sample:
@@ -126,6 +127,7 @@ def measure(name: str, tree: Path, home: Path, options: argparse.Namespace) -> I
         quiet(*command, "ssh-config", CLUSTER, "--output", ssh[2])
         for _ in range(options.repeats if name == "checkout" else 0):
             yield "by hand", start_by_hand(ssh, find_worker(command))
+        quiet(*command, "setup", CLUSTER)  # a restarted container has a new port
         with subprocess.Popen([*command, "autoscale", CLUSTER], stdout=output, stderr=output) as autoscaler:
             try:
                 for number in range(options.repeats):

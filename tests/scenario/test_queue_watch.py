@@ -165,3 +165,11 @@ def test_autoscaler_keeps_its_connections_while_it_scales_and_reloads(watched, m
     assert watched.size == 1
     assert after is not before
     assert (after.runner, closed) == (before.runner, [])
+
+
+def test_autoscaler_logs_in_again_after_a_failed_round(watched, monkeypatch):
+    closed = []
+    monkeypatch.setattr(Runner, "close", lambda _runner: closed.append(True))
+    watched.scheduler.mangle = lambda _text: "not a report"
+    watched.autoscaler.step()
+    assert closed

@@ -5,9 +5,7 @@ import re
 
 _TOTAL_RE = re.compile(r"(?:Cost so far:|has spent) +(about|at least|at most) (\d+\.\d+)")
 _EXHAUSTED_RE = re.compile(r"is exhausted\. It has spent .*? of (\d+\.\d+)")
-_PAST_ERROR_RE = re.compile(
-    r"(adding them failed: |waiting to retry adding \S+ nodes: ).*"
-)
+_PAST_ERROR_RE = re.compile(r"(adding them failed: |waiting to retry adding \S+ nodes: ).*")
 _GAP_RE = re.compile(r"cost|scaling|power-offs|spending", re.IGNORECASE)
 
 

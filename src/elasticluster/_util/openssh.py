@@ -67,7 +67,7 @@ def settings(
 
 
 def select_key_exchange(target: SshTarget) -> Mapping[str, str]:
-    """Return the cheap key exchange for a node on this computer, since nobody can record its traffic."""
+    """Return the cheap key exchange for a direct connection to loopback, which no network carries."""
     is_local = target.host in ("127.0.0.1", "::1") and not (target.proxy_command or target.via)
     return CHEAP_KEY_EXCHANGE if is_local else NOTHING
 

@@ -189,6 +189,7 @@ class Autoscaler:
                 self._report_error("locked", Notice(f"Skipping this round. {error.message}"))
             except ElastiClusterError as error:
                 self._needs_reload = True
+                self._handle.runner.close()  # a new login may cure it
                 self._report_error(error.message, Warned(str(error)))
                 self._alerts.observe_error(self._handle, error.message)
             else:

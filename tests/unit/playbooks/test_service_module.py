@@ -16,9 +16,9 @@ STARTED = 1795190400.5  # when systemctl says that the service was started
 SYSTEMCTL = """
 case "$1" in
   show)
+    test -e enabled && echo UnitFileState=enabled || echo UnitFileState=disabled
     if rm starting 2>/dev/null; then echo ActiveState=activating; echo SubState=start; exit; fi
     test -e active && echo ActiveState=active || echo ActiveState=failed
-    test -e enabled && echo UnitFileState=enabled || echo UnitFileState=disabled
     echo "NeedDaemonReload=$(cat reload)"
     echo "ActiveEnterTimestamp=Fri 2026-11-20 16:00:00.500000 UTC"
     echo "StateChangeTimestamp=Fri 2026-11-20 16:00:10.500000 UTC" # reloaded since

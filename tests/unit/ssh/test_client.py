@@ -14,7 +14,8 @@ Command = Callable[[SshTarget, str, Sequence[str]], list[str]]
 
 TARGET = SshTarget(name="compute001", host="127.0.0.1", port=32768, user="debian", key_path="/k")
 OURS = (
-    "-o Port=32768 -o HostKeyAlias=compute001 -o StrictHostKeyChecking=yes -o 'UserKnownHostsFile=\"/h\"' "
+    "-o Port=32768 -o 'KexAlgorithms=-sntrup761*' -o HostKeyAlias=compute001 "
+    "-o StrictHostKeyChecking=yes -o 'UserKnownHostsFile=\"/h\"' "
     "-o GlobalKnownHostsFile=/dev/null -o 'SendEnv=LANG LC_*' -o 'IdentityFile=\"/k\"' -o IdentitiesOnly=yes"
 )
 

@@ -72,11 +72,12 @@ class Service:
         )
         return dict(line.split("=", 1) for line in result.stdout.splitlines() if "=" in line)
 
-    def wait_for_startup(self) -> dict[str, str]:
+    def wait_for_startup(self, state: dict[str, str]) -> dict[str, str]:
         """Return the state after any start in progress, as at boot. MariaDB hangs if it is stopped then."""
         deadline = time.monotonic() + _STARTUP_SECONDS
-        while (state := self.state()).get("SubState", "").startswith("start") and time.monotonic() < deadline:
+        while state.get("SubState", "").startswith("start") and time.monotonic() < deadline:
             time.sleep(0.2)
+            state = self.state()
         return state
 
     def fail(self, problem: str, output: str = "") -> NoReturn:
@@ -130,23 +131,22 @@ def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
 
 def run(services: list[tuple[Service, list[str], str]], *, check_mode: bool) -> bool:
     """Enable the services, then start, restart or reload each in turn. Return whether anything changed."""
-    disabled, stale, needs_reload = [], [], False
-    for service, files, on_change in services:
-        state = service.wait_for_startup()
-        needs_reload |= state["NeedDaemonReload"] == "yes"
-        if state["UnitFileState"] in ("", "disabled"):
-            disabled.append(service.name)
-        if state["ActiveState"] != "active" or is_outdated(state, files, on_change):
-            stale.append((service, "reload-or-restart" if on_change == "reload" else "restart"))
-    changed = bool(disabled or stale)
-    if check_mode:
-        return changed
-    if disabled:
+    states = {service.name: service.state() for service, _, _ in services}
+    disabled = [name for name, state in states.items() if state["UnitFileState"] in ("", "disabled")]
+    changed, reloaded = bool(disabled), False
+    if disabled and not check_mode:
         run_command("systemctl", "enable", "--quiet", "--no-reload", *disabled)
-    if changed or needs_reload:
-        run_command("systemctl", "daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
-    for service, verb in stale:
-        if run_command("systemctl", verb, service.name).returncode:
+    for service, files, on_change in services:
+        state = service.wait_for_startup(states[service.name])
+        current = state["ActiveState"] == "active" and not is_outdated(state, files, on_change)
+        changed |= not current
+        if check_mode:
+            continue
+        if not reloaded and (changed or state["NeedDaemonReload"] == "yes"):
+            run_command("systemctl", "daemon-reload")  # NeedDaemonReload can miss a new drop-in directory
+            reloaded = True
+        verb = "reload-or-restart" if on_change == "reload" else "restart"
+        if not current and run_command("systemctl", verb, service.name).returncode:
             service.fail("failed to start")
     return changed
 

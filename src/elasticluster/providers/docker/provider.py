@@ -95,7 +95,7 @@ class DockerProvider(CommonCloudProvider):
             "DOCKER_TLS_VERIFY",
         ),
     )
-    polling_interval = 0.25
+    polling_interval = 0.5
     delivers_host_keys = True
     shares_kernel = True
     local_disks = LocalDisks()  # scratch space is a plain directory
