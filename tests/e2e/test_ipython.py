@@ -125,6 +125,13 @@ def test_browser_notebook_uses_all_engines_and_submits_jobs(
     assert not Path(urlsplit(file).path).exists()
 
 
+def test_scrapes_leave_out_the_slow_systemd_collector(cluster: Any) -> None:
+    query = "localhost:9090/api/v1/query?query=node_scrape_collector_success"
+    rows = json.loads(cluster.ssh(f"curl --silent --noproxy '*' '{query}'", "ipython"))["data"]["result"]
+    collectors = {row["metric"]["collector"] for row in rows}
+    assert collectors & {"cpu", "textfile", "systemd"} == {"cpu", "textfile"}
+
+
 class TestDashboard:
     @pytest.fixture(scope="class")
     @staticmethod
