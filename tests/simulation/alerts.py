@@ -73,7 +73,8 @@ class Alerts:
         """The scheduler fails for a while, and the autoscaler restarts. Each change is sent once."""
         sequence, site = self._sequence, self._site
         frontend = sequence.find_frontend("a")
-        if not (frontend and sequence.frontends.record(frontend).notify_url):
+        record = frontend and sequence.frontends.record(frontend)
+        if not (record and record.notify_url) or record.paused:  # then no round asks the scheduler
             return
         scheduler, known = sequence.nodes.schedulers["a"], len(self.sent)
 
