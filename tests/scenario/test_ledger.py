@@ -197,6 +197,21 @@ def test_time_after_a_killed_pause_or_resume_is_counted_or_stated(site, command,
     assert usage["cost_accuracy"] == "at most" or usage["cost"] < site.bill + 0.1
 
 
+@pytest.mark.parametrize("last_state", [RUNNING, STOPPED])
+def test_uncounted_run_of_a_paused_node_is_not_hidden_by_a_later_one(site, last_state):
+    site.start_fixed(budget=100)
+    site.wait(1)
+    site.ok("pause a --yes")
+    for state, hours in ((STOPPED, 1), (RUNNING, 8), (STOPPED, 5), (RUNNING, 1)):
+        site.set_all(state)
+        site.usage()
+        site.wait(hours)
+        site.usage()
+    site.set_all(last_state)
+    site.ok("resume a")
+    assert site.usage()["cost"] == pytest.approx(site.bill, abs=0.1)
+
+
 def test_frontend_that_outlives_a_failed_pause_is_not_taken_for_paused(site):
     site.start()
     site.wait(1)

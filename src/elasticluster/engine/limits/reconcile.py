@@ -174,11 +174,16 @@ class _Reconciler:
 
     def _find_uncounted_start(self, key: str, settled: float) -> float:
         """Return when an instance that the ledger takes for stopped has run from, or 0 if it has not."""
-        instance, span, late = self._listing.get(key), self._sightings.last(key), settled + SHUTDOWN_SECONDS
+        instance, late = self._listing.get(key), settled + SHUTDOWN_SECONDS
+        starts = [
+            max(span.start, settled)
+            for span in self._sightings.list_spans(key)
+            if span.seen > settled and not 0 < span.off < late  # pausing it takes a while
+        ]
         if instance and instance.started_at > settled + PRECISION:
-            return instance.started_at
-        if span.seen > settled and not 0 < span.off < late:  # pausing it takes a while
-            return max(span.start, settled)
+            starts.append(instance.started_at)
+        if starts:
+            return min(starts)
         if not (instance and instance.started_at):
             return 0
         reported = self._powered_off if key == self._ids.get(self._original.timers.coordinator) else 0

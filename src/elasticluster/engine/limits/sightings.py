@@ -74,6 +74,9 @@ class Sightings:
     def last(self, key: str) -> Span:
         return self._spans.get(key, [Span(0, 0)])[-1]
 
+    def list_spans(self, key: str) -> list[Span]:
+        return [*self._spans.get(key, ())]
+
     def observe(self, key: str, instance: Instance | None, since: float, now: float) -> None:
         """Take note of an instance, or of its absence, given when its meter started."""
         spans = self._spans.setdefault(key, [])
