@@ -76,6 +76,7 @@ def test_config_block_is_equivalent_to_ssh_command_line(
     for found in (by_file, by_line):
         found.pop("host", None)  # the name that was given
         found.pop("preferredauthentications", None)  # not shown where it is the default
+        found.pop("kexalgorithms")  # an optimization that other readers of the file may not understand
     assert by_file == by_line
     assert by_file["hostkeyalias"] == [target.name]
 
