@@ -67,7 +67,7 @@ def settings(
 
 
 def select_key_exchange(target: SshTarget) -> Mapping[str, str]:
-    """Return the cheap key exchange for a direct connection to loopback, which no network carries."""
+    """Return the cheap key exchange for a direct connection to loopback, such as a container's port."""
     is_local = target.host in ("127.0.0.1", "::1") and not (target.proxy_command or target.via)
     return CHEAP_KEY_EXCHANGE if is_local else NOTHING
 
