@@ -30,7 +30,7 @@ from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.engine.wait import SystemClock
-from elasticluster.exceptions import ClusterError, ReadinessError
+from elasticluster.exceptions import ClusterError, InstanceError, ReadinessError
 from elasticluster.model import Failure, InstanceState, Layer
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
@@ -333,6 +333,51 @@ def test_node_that_was_paused_with_pending_uploads_is_kept(world, uploads):
         result = world.run(f"remove-node {option} a compute001")
         assert (result.code, PENDING in squeeze(result.output)) == (1, True)
     assert all(PENDING in squeeze(world.ok(f"stop {option} a")) for option in ("--dry-run", "--yes"))
+
+
+def set_all(world, state):
+    for node in get_record(world).nodes:
+        MemoryProvider.service.set_state(node.instance_id, state)
+
+
+def kill_at(world, method, command):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(MemoryProvider, method, Mock(side_effect=Killed))
+        assert world.run(command).code == KILLED
+
+
+def assert_worker_is_kept(world):
+    result = world.run("remove-node --yes a compute001")
+    assert (result.code, "pending uploads" in squeeze(result.output)) == (1, True)
+
+
+def test_pause_checks_a_node_that_a_killed_pause_left_running(world, uploads):
+    world.ok("start a")
+    kill_at(world, "pause_instances", "pause --yes a")
+    uploads["compute001"] = [REFUSED]
+    assert PENDING in squeeze(world.ok("pause --yes a"))
+
+
+@pytest.mark.parametrize("is_noticed", [False, True])
+def test_node_that_stopped_unchecked_after_a_killed_pause_is_kept(world, uploads, is_noticed):
+    world.config["cluster/a"]["compute_nodes"] = 2
+    world.ok("start a")
+    kill_at(world, "pause_instances", "pause --yes a")
+    set_all(world, InstanceState.STOPPED)
+    if is_noticed:
+        world.ok("pause --yes a")
+    assert_worker_is_kept(world)
+
+
+@pytest.mark.usefixtures("uploads")
+def test_failed_resume_does_not_forget_that_a_limit_left_nodes_unchecked(world):
+    world.config["cluster/a"] |= {"compute_nodes": 2, "lifetime": "1h"}
+    world.ok("start a")
+    world.advance(2 * 3600)
+    set_all(world, InstanceState.STOPPED)
+    world._patch.setattr(MemoryProvider, "resume_instances", Mock(side_effect=InstanceError("no capacity")))
+    assert world.run("resume a").code
+    assert_worker_is_kept(world)
 
 
 @pytest.mark.parametrize("state", [InstanceState.TERMINATED, InstanceState.STOPPED])

@@ -178,7 +178,7 @@ def destroy_nodes(
     operation = Operation(reconcile(cluster, context, listing), context)
     operation.save()
     instances = {name: id_ for name, id_ in find_instance_ids(cluster, names, listing).items() if id_}
-    report_shutdown(operation, instances)
+    report_shutdown(operation, instances, listing)
     failures = dict(context.provider.stop_instances(list(instances.values())))
     destroyed = [operation.node(name) for name, instance in instances.items() if instance not in failures]
     record_stops(context, (instances[node.name] for node in destroyed))
@@ -215,7 +215,7 @@ def pause_cluster_nodes(
         recorder.observe(operation.cluster, listing)
         recorder.log_losses(stopping=False)
         recorder.save_jobs(ending=True)
-    report_shutdown(operation, instances, pausing=True)
+    report_shutdown(operation, instances, listing, pausing=True)
     before = [operation.node(name) for name in instances]
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)

@@ -126,7 +126,7 @@ def _report_unsaved(handle: Handle) -> None:
     """Show the findings of the nodes' last check before the user confirms. The shutdown checks again."""
     for node in handle.record.nodes:
         if unsaved := get_unsaved(node):
-            handle.listener(Warned(f"When {node.name} was last checked, it held unsaved data: {unsaved}."))
+            handle.listener(Warned(f"{node.name} may hold unsaved data: {unsaved}."))
 
 
 def _find_jobs(handle: Handle) -> Mapping[str, str] | None:

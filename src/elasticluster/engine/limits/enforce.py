@@ -35,6 +35,7 @@ from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.limits.uptime import count_plan
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import StartPlan, plan_start
+from elasticluster.engine.removal.unsaved import clear_pause_reason
 from elasticluster.exceptions import ConfigurationError, LimitError, UsageError
 from elasticluster.model import ClusterRecord, Failure, InstanceState, Layer, NodeRecord, NodeState, Timers
 
@@ -92,11 +93,10 @@ def commit_limits(operation: Operation, plan: StartPlan) -> None:
     elif coordinator and _deadlines_differ(cluster.timers, operation.cluster.timers):
         cluster = replace(cluster, undelivered_limits=(coordinator.name,))  # in case the command dies
     operation.cluster = replace(
-        operation.cluster,
+        clear_pause_reason(operation.cluster) if operation.starting else operation.cluster,
         ledger=cluster.ledger,
         timers=cluster.timers,
         undelivered_limits=cluster.undelivered_limits,
-        paused_by="" if operation.starting else cluster.paused_by,
     )
     context.store.save(operation.cluster)  # Operation.save would close the meters of the planned nodes
     cost = estimate_cost(cluster, context.wall_time())

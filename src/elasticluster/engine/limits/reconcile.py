@@ -31,6 +31,7 @@ from elasticluster.engine.limits.sightings import BILLED, FILE, LAUNCH_TIME, PRE
 from elasticluster.engine.limits.uptime import get_uptime, mark_settled
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import find_instance_ids
+from elasticluster.engine.removal.unsaved import clear_pause_reason, mark_unchecked
 from elasticluster.engine.sweep import adopt_workers
 from elasticluster.model import ClusterRecord, Instance, InstanceState, Interval, NodeRecord, NodeState
 
@@ -120,6 +121,7 @@ class _Reconciler:
         self._ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, self._listing.values())
         cluster = self._open_missing(cluster, adopted)
         self._counted, starts = cluster, get_starts(cluster)
+        cluster = mark_unchecked(cluster, starts)
         nodes = [n for n in cluster.nodes if n.name in starts and (self._find(n.name) or not n.untagged)]
         for node in nodes:
             if key := self._ids[node.name]:
@@ -167,7 +169,7 @@ class _Reconciler:
         if not found:
             return cluster
         if cluster.timers.coordinator in starts and self._is_in(cluster.timers.coordinator, *BILLED):
-            cluster = replace(cluster, paused_by="")
+            cluster = clear_pause_reason(cluster)
         if not all(self._is_known_run(node.name) for node in found):
             cluster = as_incomplete(cluster)
         return start_counting(cluster.with_nodes(*found), starts)

@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.money import format_amount
 from elasticluster._util.pool import run_all
-from elasticluster.engine.limits.ledger import get_price
+from elasticluster.engine.limits.ledger import get_price, get_starts
 from elasticluster.engine.limits.sightings import FILE, Sightings
 from elasticluster.engine.operation import Context, Operation, with_address
 from elasticluster.engine.plan import find_instance_ids
@@ -34,6 +34,7 @@ from elasticluster.naming import format_names, printable
 # Both are part of the stored format of `NodeRecord.pending_uploads`: rewording them needs a migration.
 _UNKNOWN = "cannot tell whether it has pending uploads"
 _THEN = ", and then: "
+_UNCHECKED = f"{_UNKNOWN}: it has run since it was last checked"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,6 +133,21 @@ def store_findings(operation: Operation, names: Collection[str], findings: Mappi
     )
 
 
+def mark_unchecked(cluster: ClusterRecord, names: Collection[str]) -> ClusterRecord:
+    """Record that these nodes have run since their last check, if they are paused and could hold uploads."""
+    paused = (node for node in cluster.nodes if node.name in names and node.state is NodeState.PAUSED)
+    writers = [node for node in paused if has_writable_bucket(cluster, node) and not node.pending_uploads]
+    if not writers:
+        return cluster
+    return cluster.with_nodes(*(replace(node, pending_uploads=_UNCHECKED) for node in writers))
+
+
+def clear_pause_reason(cluster: ClusterRecord) -> ClusterRecord:
+    """Forget that a limit paused the cluster, but not that it did so without checking the nodes."""
+    names = {node.name for node in cluster.nodes} if cluster.paused_by else ()
+    return replace(mark_unchecked(cluster, names), paused_by="")
+
+
 def refresh_findings(operation: Operation) -> None:
     """Check the usable nodes that have stored findings again, since a resume may have resolved them."""
     names = [node.name for node in operation.cluster.nodes if node.usable and get_unsaved(node)]
@@ -173,13 +189,19 @@ def select_kept(
     return kept
 
 
-def report_shutdown(operation: Operation, names: Collection[str], *, pausing: bool = False) -> None:
+def report_shutdown(
+    operation: Operation,
+    names: Collection[str],
+    listing: Sequence[Instance] | None = None,
+    *,
+    pausing: bool = False,
+) -> None:
     """Flush nodes that are destroyed or paused in any case, and warn about the data that this affects."""
     cluster = operation.cluster
     names = [node.name for node in cluster.nodes if node.name in names and node.staying]
-    has_waited = pausing and any(node.pending_uploads for node in cluster.nodes if node.name in names)
+    has_waited = pausing and any(has_reported_uploads(operation.node(name)) for name in names)
     findings = check_nodes(
-        operation, names, None, wait=BRIEF_SECONDS if has_waited else UPLOAD_SECONDS, quiet=True
+        operation, names, listing, wait=BRIEF_SECONDS if has_waited else UPLOAD_SECONDS, quiet=True
     )
     erases = not pausing or erases_scratch(operation.context.provider)
     outcome = "Uploads continue after `resume`." if pausing else "These changes are lost."
@@ -293,8 +315,8 @@ def _find_results(operation: Operation, node: NodeRecord, new: Sequence[str]) ->
 
 
 def _check_stopped(cluster: ClusterRecord, node: NodeRecord) -> Unsaved:
-    unsaved = get_unsaved(node)
-    was_flushed = node.state is NodeState.PAUSED and not cluster.paused_by
+    unsaved, has_run = get_unsaved(node), node.name in get_starts(cluster)
+    was_flushed = node.state is NodeState.PAUSED and not (cluster.paused_by or has_run)
     if unsaved.uploads or was_flushed or not has_writable_bucket(cluster, node):
         return unsaved
     return replace(unsaved, uploads=f"{_UNKNOWN}: it is not running")
