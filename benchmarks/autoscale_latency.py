@@ -62,6 +62,7 @@ echo $(show UserspaceTimestamp) $(show ActiveEnterTimestamp ssh) $(show ActiveEn
 """
 SUBMIT = f"rm -f times; date +%s.%N; printf %s {shlex.quote(JOB)} | sbatch --quiet --output=times"
 COLLECT = f"timeout {TIMEOUT} sh -c 'until test -s times; do sleep 0.5; done' && cat times"
+MARK_DOWN = "sudo scontrol update NodeName=compute001 State=DOWN Reason=benchmark"
 
 Sample = dict[str, float]
 
@@ -97,8 +98,12 @@ def split_phases(*times: float | str) -> Sample:
     }
 
 
+def print_sample(name: str, sample: Sample) -> None:
+    print(f"{name:10}", *(f"{key}={value:.2f}" for key, value in sample.items()), flush=True)
+
+
 def start_by_hand(ssh: Sequence[str], worker: str) -> Sample:
-    quiet(*ssh, "sudo scontrol update NodeName=compute001 State=DOWN Reason=benchmark")
+    quiet(*ssh, MARK_DOWN)
     quiet("docker", "stop", worker)
     with subprocess.Popen([*ssh, f"{SUBMIT} && {COLLECT}"], stdout=subprocess.PIPE, text=True) as job:
         time.sleep(3)  # for the login and the submission
@@ -153,7 +158,7 @@ def main() -> int:
         for number, (version, tree) in enumerate(trees.items()):
             for name, sample in measure(version, tree, home / str(number), options):
                 samples[name].append(sample)
-                print(f"{name:10}", *(f"{key}={value:.2f}" for key, value in sample.items()), flush=True)
+                print_sample(name, sample)
     write("autoscale_latency", {**result, "image": options.image, "seconds": samples})
     by_hand, new, old = (statistics.median(item["total"] for item in items) for items in samples.values())
     print(f"sbatch to job start / by hand: {new / by_hand:.2f}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import pickle
+import shutil
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -48,6 +49,7 @@ class VirtualCloud(Cloud):
         super().__init__(str(PUBLIC), region, str(VPC))
         self.region = region
         self.charges: list[Charge] = []
+        self.captures: dict[str, str] = {}  # the pending AMI of each instance
         self.settings.boot_seconds = self.settings.shutdown_seconds = math.inf  # see `complete`
         self._addresses = _Addresses()  # type: ignore[assignment]
 
@@ -86,6 +88,14 @@ class VirtualCloud(Cloud):
         code = "Client.InstanceInitiatedShutdown"
         instance.state_reason = StateReason(f"{code}: Instance initiated shutdown", code)
         instance._reason = "User initiated"
+
+    def begin_capture(self, instance_id: str, image_id: str) -> None:
+        self.backend(self.region).amis[image_id].state = "pending"
+        self.captures[instance_id] = image_id
+
+    def complete_capture(self, instance: Instance) -> None:
+        if image := self.backend(self.region).amis.get(self.captures.pop(instance.id)):
+            image.state = "available"
 
     def get_public_key(self, instance: Instance) -> str:
         return self._public_keys[instance.id]
@@ -159,6 +169,8 @@ class Hypervisor:
             if not machine.is_on:
                 self._boot(instance, machine)
             self._cloud.complete(instance)
+        elif state == RUNNING and instance.id in self._cloud.captures:
+            self._capture(instance, machine)
         elif state == RUNNING:
             if not machine.is_on:
                 self._cloud.note_power_off(instance)
@@ -172,8 +184,21 @@ class Hypervisor:
             self._cloud.complete(instance)
 
     def _boot(self, instance: Instance, machine: Machine) -> None:
-        hardware = _describe_hardware(instance)
+        hardware, snapshot = _describe_hardware(instance), self._locate_snapshot(instance.image_id)
+        machine.provide_root_disk(snapshot if snapshot.exists() else self._image / "disk", hardware)
         machine.boot(self._image, hardware, self._network.plug(hardware.private_ip), self._cloud.date())
+
+    def _capture(self, instance: Instance, machine: Machine) -> None:
+        """Shut down, copy the root volume and boot again (API Reference, CreateImage, NoReboot)."""
+        if machine.is_on:
+            machine.shut_down()
+            return
+        shutil.copy(machine.root_disk, self._locate_snapshot(self._cloud.captures[instance.id]))
+        self._cloud.complete_capture(instance)
+        self._boot(instance, machine)
+
+    def _locate_snapshot(self, image_id: str) -> Path:
+        return self._directory.parent / f"{image_id}.qcow2"
 
     def _list(self) -> list[tuple[Instance, Machine]]:
         return [

@@ -45,7 +45,7 @@ class Machine:
     """The files and the process of a machine. The directory's name is the instance ID."""
 
     def __init__(self, home: Path) -> None:
-        self.home = home
+        self.home, self.root_disk = home, home / "root.disk"
         self._process: subprocess.Popen[bytes] | None = None  # unless an earlier server started it
         self._deadline: float | None = None
 
@@ -57,10 +57,17 @@ class Machine:
             raise ChildProcessError(f"QEMU failed: {(self.home / 'qemu.log').read_text()}")
         return self._process.returncode is None
 
+    def provide_root_disk(self, source: Path, hardware: Hardware) -> None:
+        """Create the root disk unless it exists. `source` is a raw disk, or the copy of a root disk."""
+        if not self.root_disk.exists():
+            self.home.mkdir(parents=True, exist_ok=True)
+            options = ["-q", "-f", "qcow2", "-F", "qcow2" if source.suffix else "raw", "-b", source]
+            command = ["qemu-img", "create", *options, self.root_disk, str(hardware.volume_size)]
+            subprocess.run(command, check=True)
+
     def boot(self, image: Path, hardware: Hardware, tap: str, date: datetime) -> None:
-        """Create any missing disk and power on, with the clock set to `date`."""
+        """Power on with the kernel of `image`, and with the clock set to `date`."""
         home, name = self.home, self.home.name
-        home.mkdir(parents=True, exist_ok=True)
         if (home / "console").exists():
             (home / "console").rename(home / f"console.{len([*home.glob('console.*')]) + 1}")
         identity = f"ec2{name[2:7]}-0000-4000-8000-{name[7:]}"  # by which cloud-init recognizes EC2
@@ -78,7 +85,7 @@ class Machine:
                 "-append",
                 " ".join(_KERNEL_OPTIONS),
             ),
-            *self._provide_disks(image, hardware),
+            *self._provide_disks(hardware),
             *("-netdev", f"tap,id=vpc,ifname={tap},script=no,downscript=no"),
             *("-device", f"virtio-net-pci,netdev=vpc,mac={get_mac(hardware.private_ip)}"),
             *("-device", "virtio-rng-pci", "-display", "none", "-serial", f"file:{home}/console"),
@@ -114,12 +121,8 @@ class Machine:
             return (self.home / "console").read_bytes()[-_CONSOLE_BYTES:].decode(errors="replace")
         return ""
 
-    def _provide_disks(self, image: Path, hardware: Hardware) -> list[str]:
-        root = self.home / "root.disk"
-        if not root.exists():
-            options = ["-q", "-f", "qcow2", "-F", "raw", "-b", image / "disk"]
-            subprocess.run(["qemu-img", "create", *options, root, str(hardware.volume_size)], check=True)
-        disks = [(root, "qcow2", hardware.volume_id.replace("-", ""))]
+    def _provide_disks(self, hardware: Hardware) -> list[str]:
+        disks = [(self.root_disk, "qcow2", hardware.volume_id.replace("-", ""))]
         for number, size in enumerate(hardware.local_disks):
             disk = self.home / f"local{number}.disk"
             disk.touch()

@@ -32,7 +32,7 @@ from tests.clouds.ec2.virtual.metadata import InstanceMetadata
 from tests.clouds.ec2.virtual.network import Network
 
 _NTP_EPOCH = 2_208_988_800  # seconds from 1900 to 1970
-_start_instances = RULES["StartInstances"]
+_create_image, _start_instances = RULES["CreateImage"], RULES["StartInstances"]
 _SAVE_SECONDS = 20  # of the cloud's clock that a crash can lose
 
 
@@ -119,6 +119,14 @@ def _start_stopped_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     return _start_instances(cloud, call, done)
 
 
+def _capture_instance(cloud: VirtualCloud, call: Call, done: Done) -> Answer:
+    """CreateImage: the image is pending until the hypervisor has copied the disk."""
+    answer = _create_image(cloud, call, done)
+    if image := re.search(rb"<imageId>(.*?)</imageId>", answer.body):
+        cloud.begin_capture(call.parameters["InstanceId"], image[1].decode())
+    return answer
+
+
 def _exit_on_error(arguments: threading.ExceptHookArgs) -> None:
     """A cloud without its hypervisor would only make a test wait."""
     traceback.print_exception(arguments.exc_value)
@@ -130,6 +138,7 @@ def main(options: dict[str, Any]) -> None:
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     threading.excepthook = _exit_on_error
     RULES["StartInstances"] = _start_stopped_instances  # type: ignore[index]
+    RULES["CreateImage"] = _capture_instance  # type: ignore[index]
     server = Server(options)
     Listener(server.serialize(InstanceMetadata(server.cloud)), METADATA, 80)
     Listener(server.serialize(server.serve_api), SERVICES, API_PORT)

@@ -36,7 +36,7 @@ class VirtualEc2(Ec2Server):
 
     Attributes:
         directory: holds the cloud's state, disks and logs. A cloud that it holds already is continued.
-        image: the result of :func:`tests.clouds.ec2.virtual.image.debian_image`, which every AMI boots.
+        image: the result of :func:`tests.clouds.ec2.virtual.image.debian_image`, for every public AMI.
         keep: leave the machines running at the end, instead of shutting them down.
     """
 
