@@ -351,11 +351,20 @@ def assert_worker_is_kept(world):
     assert (result.code, "pending uploads" in squeeze(result.output)) == (1, True)
 
 
-def test_pause_checks_a_node_that_a_killed_pause_left_running(world, uploads):
+@pytest.mark.parametrize("command", ["pause", "stop"])
+def test_shutdown_checks_a_node_that_a_killed_pause_left_running(world, uploads, command):
     world.ok("start a")
     kill_at(world, "pause_instances", "pause --yes a")
     uploads["compute001"] = [REFUSED]
-    assert PENDING in squeeze(world.ok("pause --yes a"))
+    assert PENDING in squeeze(world.ok(f"{command} --yes a"))
+
+
+@pytest.mark.usefixtures("uploads")
+def test_pause_that_only_reached_the_mirror_leaves_no_doubt_about_flushed_nodes(world):
+    managed = Managed(world)
+    world.ok("start a")
+    managed.frontends.broken.add(managed.frontend)
+    assert all("uploads" not in world.ok(f"{command} --yes a") for command in ("pause", "stop"))
 
 
 @pytest.mark.parametrize("is_noticed", [False, True])
@@ -370,12 +379,14 @@ def test_node_that_stopped_unchecked_after_a_killed_pause_is_kept(world, uploads
 
 
 @pytest.mark.usefixtures("uploads")
-def test_failed_resume_does_not_forget_that_a_limit_left_nodes_unchecked(world):
-    world.config["cluster/a"] |= {"compute_nodes": 2, "lifetime": "1h"}
+@pytest.mark.parametrize("limits", [{}, {"lifetime": "1h"}])
+def test_failed_resume_does_not_forget_that_nodes_stopped_unchecked(world, limits):
+    world.config["cluster/a"] |= {"compute_nodes": 2, **limits}
     world.ok("start a")
     world.advance(2 * 3600)
     set_all(world, InstanceState.STOPPED)
-    world._patch.setattr(MemoryProvider, "resume_instances", Mock(side_effect=InstanceError("no capacity")))
+    error = InstanceError("no capacity")
+    world._patch.setattr(MemoryProvider, "resume_instances", lambda _, ids: dict.fromkeys(ids, error))
     assert world.run("resume a").code
     assert_worker_is_kept(world)
 

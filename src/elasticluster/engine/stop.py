@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol
@@ -107,7 +108,7 @@ def stop_cluster(
             raise
     warn_about_untracked_instances(operation)
     flush_volumes(operation, cluster.home_server or "")
-    report_shutdown(operation, {node.name for node in cluster.nodes})
+    _report_losses(cluster, context)
     instances, errors = _find_instances_to_destroy(operation, recorder, force=force)
     _save_history(operation, recorder, remote)
     names = {node.instance_id: node.name for node in cluster.nodes if node.instance_id}
@@ -132,6 +133,16 @@ def stop_cluster(
         recorder.save_totals(complete=complete)
         context.store.delete(cluster.name)
     return errors
+
+
+def _report_losses(cluster: ClusterRecord, context: Context) -> None:
+    """Flush all nodes. Only the cloud knows whether those recorded as paused are still off."""
+    listing = None
+    if cluster.node_storage and any(node.state is NodeState.PAUSED for node in cluster.nodes):
+        with contextlib.suppress(CloudProviderError):
+            listing = list_cluster_instances(cluster, context.provider, strict=True)
+            cluster = reconcile(cluster, context, listing)
+    report_shutdown(Operation(cluster, context), {node.name for node in cluster.nodes}, listing)
 
 
 def _save_history(operation: Operation, recorder: Recorder, remote: RemoteRecord | None) -> None:
@@ -266,6 +277,7 @@ def _pause_with_frontend(
         listing = [i if i.id in failures else _as_stopped(i) for i in listing]  # a listing can lag
         record_stops(context, {item.id for item in listing} - failures.keys())
         operation.cluster = as_incomplete(reconcile(cluster, context, listing, adopt=True))
+        operation.update(replace(operation.node(n.name), pending_uploads=n.pending_uploads) for n in before)
         operation.save()
     _record_pause(operation, before, instances, failures)
     return failures

@@ -121,7 +121,7 @@ class _Reconciler:
         self._ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, self._listing.values())
         cluster = self._open_missing(cluster, adopted)
         self._counted, starts = cluster, get_starts(cluster)
-        cluster = mark_unchecked(cluster, starts)
+        cluster = mark_unchecked(cluster, (n for n in cluster.nodes if n.name in starts and self._is_off(n)))
         nodes = [n for n in cluster.nodes if n.name in starts and (self._find(n.name) or not n.untagged)]
         for node in nodes:
             if key := self._ids[node.name]:
@@ -147,6 +147,10 @@ class _Reconciler:
 
     def _is_in(self, name: str, *states: InstanceState) -> bool:
         return bool((instance := self._find(name)) and instance.state in states)
+
+    def _is_off(self, node: NodeRecord) -> bool:
+        """Return whether the record or the cloud has a node as stopped."""
+        return node.state is NodeState.PAUSED or self._is_in(node.name, InstanceState.STOPPED)
 
     def _open_missing(self, cluster: ClusterRecord, adopted: Collection[str]) -> ClusterRecord:
         """Start counting for the nodes that have run without a meter, from their start if it is known."""

@@ -133,10 +133,9 @@ def store_findings(operation: Operation, names: Collection[str], findings: Mappi
     )
 
 
-def mark_unchecked(cluster: ClusterRecord, names: Collection[str]) -> ClusterRecord:
-    """Record that these nodes have run since their last check, if they are paused and could hold uploads."""
-    paused = (node for node in cluster.nodes if node.name in names and node.state is NodeState.PAUSED)
-    writers = [node for node in paused if has_writable_bucket(cluster, node) and not node.pending_uploads]
+def mark_unchecked(cluster: ClusterRecord, nodes: Iterable[NodeRecord]) -> ClusterRecord:
+    """Record that these nodes have run since their last check, if they could hold uploads."""
+    writers = [n for n in nodes if n.host_keys and has_writable_bucket(cluster, n) and not n.pending_uploads]
     if not writers:
         return cluster
     return cluster.with_nodes(*(replace(node, pending_uploads=_UNCHECKED) for node in writers))
@@ -144,8 +143,8 @@ def mark_unchecked(cluster: ClusterRecord, names: Collection[str]) -> ClusterRec
 
 def clear_pause_reason(cluster: ClusterRecord) -> ClusterRecord:
     """Forget that a limit paused the cluster, but not that it did so without checking the nodes."""
-    names = {node.name for node in cluster.nodes} if cluster.paused_by else ()
-    return replace(mark_unchecked(cluster, names), paused_by="")
+    paused = (node for node in cluster.nodes if cluster.paused_by and node.state is NodeState.PAUSED)
+    return replace(mark_unchecked(cluster, paused), paused_by="")
 
 
 def refresh_findings(operation: Operation) -> None:
