@@ -76,6 +76,8 @@ class Alerts:
         record = frontend and sequence.frontends.record(frontend)
         if not (record and record.notify_url) or record.paused:  # then no round asks the scheduler
             return
+        if site.is_powering_off(frontend):
+            return
         scheduler, known = sequence.nodes.schedulers["a"], len(self.sent)
 
         def run_rounds(count):

@@ -30,6 +30,7 @@ from elasticluster.ssh.runner import Runner
 
 PRICES = {"small": 1.0, "large": 3.0}
 RUNNING, STOPPED, TERMINATED = InstanceState.RUNNING, InstanceState.STOPPED, InstanceState.TERMINATED
+SHUTDOWN = 120  # seconds by which a coordinator outlasts its workers
 SCRATCH_MOUNT = "/scratch"
 BUCKETS = "/usr/local/libexec/elasticluster-storage/buckets"
 REFUSAL = "failed '/results/out' not uploaded: bucket s3:results denied writing"
@@ -221,6 +222,10 @@ class Site:
                 if due <= self.now:
                     self._power_off(key, reason)
         self._advance(end)
+
+    def is_powering_off(self, key):
+        """Return whether a limit has been reached, and a coordinator is only waiting for its workers."""
+        return any(item == key and due - self.now <= SHUTDOWN for due, _, item in self._list_power_offs())
 
     def _list_power_offs(self):
         for key in filter(self.is_running, self.timers):
