@@ -90,7 +90,9 @@ class VirtualCloud(Cloud):
         instance._reason = "User initiated"
 
     def begin_capture(self, instance_id: str, image_id: str) -> None:
-        self.backend(self.region).amis[image_id].state = "pending"
+        """Make a new AMI pending, and backed by EBS, so that a launch can choose its disk's size."""
+        image = self.backend(self.region).amis[image_id]
+        image.state, image.root_device_type = "pending", "ebs"
         self.captures[instance_id] = image_id
 
     def complete_capture(self, instance: Instance) -> None:
