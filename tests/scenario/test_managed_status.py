@@ -8,12 +8,13 @@ from inspect import ismethod
 import jsonschema
 import pytest
 from tests.simulation.frontends import Managed
+from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
 from elasticluster.cluster._managed import control
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.engine.wait import SystemClock
-from elasticluster.model import InstanceState
+from elasticluster.model import InstanceState, Price
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.state.store import DiskStore
 
@@ -166,6 +167,22 @@ def test_tagged_instance_that_belongs_to_no_node_is_listed_and_priced(world, man
     assert data["other_instances"] == [{"id": "stray", "kind": "compute", "state": "running"}]
     assert data["cost"]["hourly"] == 2
     assert "stray" in world.ok("status a")
+
+
+@pytest.mark.parametrize("kind", ["frontend", "compute"])
+def test_unrecorded_instance_of_another_flavor_does_not_get_the_price_of_its_kind(world, kind):
+    managed, price = Managed(world), Price(hourly=1, currency="USD", source="the price list")
+    del managed.template["hourly_cost"]
+    world._patch.setattr(MemoryProvider, "has_prices", lambda _: True, raising=False)
+    world._patch.setattr(MemoryProvider, "get_price", lambda *_: price, raising=False)
+    world.ok("start a")
+    assert query(world)[1]["cost"]["hourly"] == 1
+    frontend = managed.cloud.machines[managed.frontend]
+    tags = replace(frontend.tags, kind=kind, node=f"{kind}001", batch="other")
+    managed.cloud.machines["new"] = replace(frontend, id="new", tags=tags, flavor="large")
+    managed.cut_off()
+    assert query(world)[1]["cost"]["hourly"] is None
+    assert "Cost per hour:    unknown" in world.run("status a").output
 
 
 def test_second_computer_shows_the_limits_in_force_and_reports_the_conflict(world, managed):

@@ -79,7 +79,7 @@ def _format_rates(cluster: ClusterRecord, forecast: Forecast) -> list[str]:
 
     notes = ["instances only", *_list_sources(cost)] if cost.hourly is not None else []
     notes += [f"set hourly_cost for {', '.join(cost.unpriced)} nodes"] if cost.unpriced else []
-    lines = [f"Cost per hour:    {format_range(1)} ({'; '.join(notes)})"]
+    lines = [f"Cost per hour:    {format_range(1)} ({'; '.join(notes) or 'an instance has no known price'})"]
     if forecast.hours_left:
         lines.append(f"Cost to expiry:   {format_range(forecast.hours_left)}")
     return lines

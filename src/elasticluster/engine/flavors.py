@@ -68,6 +68,12 @@ def adopt_flavors(cluster: ClusterRecord, provider: object, listing: Sequence[In
     return cluster.with_nodes(*changed) if changed else cluster
 
 
+def with_actual_flavor(spec: NodeSpec, provider: object, instance: Instance) -> NodeSpec:
+    """Return a spec with the flavor that an instance has on the cloud, if that is known."""
+    actual = _read_flavor(provider, instance, spec.flavor) if can_change_flavors(provider) else ""
+    return replace(spec, flavor=actual or spec.flavor)
+
+
 def find_changes(
     cluster: ClusterRecord, provider: object, plan: StartPlan, specs: Mapping[str, NodeSpec]
 ) -> dict[str, FlavorChange]:

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.flavors import with_actual_flavor
 from elasticluster.engine.limits.ledger import get_price
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.limits.sightings import BILLED
@@ -50,19 +51,21 @@ def read_inventory(cluster: ClusterRecord, context: Context, *, outdated: bool =
     cluster = replace(cluster, nodes=tuple(node for node in cluster.nodes if node.name not in gone))
     others = tuple(instance for instance in plan.unmatched if instance not in recorded.values())
     return Inventory(
-        cluster=_add_rates(cluster, others, context.wall_time()),
+        cluster=_add_rates(cluster, context, others),
         instances=instances,
         others=others,
         unknown=frozenset(node.name for node in workers if node.state not in SET_UP) & running,
     )
 
 
-def _add_rates(cluster: ClusterRecord, instances: Sequence[Instance], now: float) -> ClusterRecord:
-    """Include instances that belong to no node in the hourly cost, if their kind has a price."""
-    prices = {spec.kind: get_price(cluster, spec) for spec in cluster.specs}
-    meters = {
-        instance.id: Meter(since=now, hourly=price.hourly)
-        for instance in instances
-        if instance.state in BILLED and (price := prices.get(instance.tags.kind))
-    }
+def _add_rates(cluster: ClusterRecord, context: Context, instances: Sequence[Instance]) -> ClusterRecord:
+    """Include instances that belong to no node in the hourly cost, if their kind has a price.
+
+    The cost is unknown if one has a flavor that the record has no price for.
+    """
+    specs, meters = {spec.kind: spec for spec in cluster.specs if get_price(cluster, spec)}, {}
+    for instance in instances:
+        if instance.state in BILLED and (spec := specs.get(instance.tags.kind)):
+            price = get_price(cluster, with_actual_flavor(spec, context.provider, instance))
+            meters[instance.id] = Meter(since=context.wall_time(), hourly=price.hourly if price else None)
     return replace(cluster, ledger=replace(cluster.ledger, meters={**cluster.ledger.meters, **meters}))

@@ -60,6 +60,7 @@ def reconcile(
     cluster = reconciler.update(cluster)
     if adopt and (adopted := adopt_workers(cluster, listing)) != cluster:
         known = {node.instance_id for node in cluster.nodes}
+        adopted = adopt_flavors(adopted, context.provider, listing)
         cluster = reconciler.update(adopted, {n.name for n in adopted.nodes if n.instance_id not in known})
     if sightings.changed:
         context.log.write_file(FILE, sightings.encode())
