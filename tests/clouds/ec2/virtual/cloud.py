@@ -119,6 +119,8 @@ class VirtualCloud(Cloud):
         saved_at, state, ec2, iam = pickle.loads(file.read_bytes())  # noqa: S301 - written by `save`
         vars(self).update(state)
         ec2_backends[ACCOUNT][self.region], iam_backends[ACCOUNT]["aws"] = ec2, iam
+        for subnet in ec2.describe_subnets():  # moto starts again from the first address, the gateway's
+            subnet._reserved_ips |= subnet.aws_reserved_ips
         if rewind:
             self.skip(saved_at - self.now())
 
