@@ -12,8 +12,6 @@ import json
 import statistics
 import sys
 import time
-from collections import defaultdict
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -27,7 +25,7 @@ from autoscale_latency import (
     print_sample,
     split_phases,
 )
-from measurement import context, verdict, write
+from measurement import commit, context, reason_not_to_save, verdict, write
 from tests.clouds.ec2.virtual.image import debian_image
 from tests.rehearsal.base import Rehearsal, format_settings
 
@@ -61,12 +59,16 @@ class LatencyRehearsal(Rehearsal):
         self.client.run("start", CLUSTER)
 
     def measure(self) -> None:
+        """Take the missing samples. Earlier ones count if they are from this commit and an idle host."""
         self.wait_for(lambda: self.client.run("ssh", CLUSTER, "--", "scancel --me && echo up", expect=None))
-        samples: dict[str, list[Sample]] = defaultdict(list)
-        for name, sample in self._take_samples():
-            samples[name].append(sample)
-            print_sample(name, sample)
-        self.note(seconds=samples)
+        samples = self.progress.notes.get("seconds", {"checkout": [], "by hand": []})
+        if reason_not_to_save(self._context) or self.progress.notes.get("measured") != commit():
+            samples = {name: [] for name in samples}
+        for name, take in (("checkout", self._start_by_autoscaler), ("by hand", self._start_by_hand)):
+            for number in range(len(samples[name]), self._repeats):
+                samples[name].append(take(number))
+                print_sample(name, samples[name][-1])
+                self.note(seconds=samples, measured=not reason_not_to_save(self._context) and commit())
         write("autoscale_latency_vm", {**self._context, "seconds": samples})
 
     def stop(self) -> None:
@@ -75,16 +77,11 @@ class LatencyRehearsal(Rehearsal):
         self.client.run("bake", "--remove", CLUSTER)
         self.assert_account_is_empty()
 
-    def _take_samples(self) -> Iterator[tuple[str, Sample]]:
-        for number in range(self._repeats):
-            if self._find_worker():
-                self.client.run("remove-node", "--yes", "--force", CLUSTER, "compute001")
-            self.wait_for(lambda: len([*self.cloud.directory.glob("machines/*/root.disk")]) == 1)
-            yield "checkout", self._start_by_autoscaler(POLL_SECONDS * (1 + (number + 0.5) / self._repeats))
-        for _ in range(self._repeats):
-            yield "by hand", self._start_by_hand(self._find_worker())
-
-    def _start_by_autoscaler(self, delay: float) -> Sample:
+    def _start_by_autoscaler(self, number: int) -> Sample:
+        if self._find_worker():
+            self.client.run("remove-node", "--yes", "--force", CLUSTER, "compute001")
+        self.wait_for(lambda: len([*self.cloud.directory.glob("machines/*/root.disk")]) == 1)
+        delay = POLL_SECONDS * (1 + (number + 0.5) / self._repeats)
         offset = self.client.log.stat().st_size
         with self.client.log.open("a") as log, self.client.begin("autoscale", CLUSTER, stdout=log) as process:
             try:
@@ -94,7 +91,8 @@ class LatencyRehearsal(Rehearsal):
                 process.terminate()
         return split_phases(submitted, self._describe(self._find_worker())["LaunchTime"].timestamp(), *times)
 
-    def _start_by_hand(self, worker: str) -> Sample:
+    def _start_by_hand(self, _number: int) -> Sample:
+        worker = self._find_worker()
         self._ssh(f'until test -z "$(squeue --noheader)"; do sleep 5; done; {MARK_DOWN}')
         self._call("stop_instances", worker)
         self.wait_for(lambda: self._describe(worker)["State"]["Name"] == "stopped")
