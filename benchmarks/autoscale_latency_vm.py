@@ -56,7 +56,10 @@ class LatencyRehearsal(Rehearsal):
         self.client.run("bake", CLUSTER)
 
     def start(self) -> None:
+        """The first worker of a kind needs a full setup, so it is not timed."""
         self.client.run("start", CLUSTER)
+        if not self._find_worker():
+            self.client.run("resize", "--add", "1:compute", CLUSTER)
 
     def measure(self) -> None:
         """Take the missing samples. Earlier ones count if they are from this commit and an idle host."""
