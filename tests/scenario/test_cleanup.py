@@ -367,6 +367,24 @@ def test_pause_that_only_reached_the_mirror_leaves_no_doubt_about_flushed_nodes(
     assert all("uploads" not in world.ok(f"{command} --yes a") for command in ("pause", "stop"))
 
 
+@pytest.mark.usefixtures("uploads")
+def test_worker_that_the_mirror_did_not_know_when_it_was_paused_is_kept(world):
+    managed, resume = Managed(world), MemoryProvider.resume_instances
+    world.ok("start a")
+    managed.grow(1)
+    managed.frontends.broken.add(managed.frontend)
+    world.ok("pause --yes a")
+    managed.frontends.broken.clear()
+
+    def resume_only_frontend(provider, ids):
+        is_frontend = ids == [managed.frontend]
+        return resume(provider, ids) if is_frontend else dict.fromkeys(ids, InstanceError("no capacity"))
+
+    world._patch.setattr(MemoryProvider, "resume_instances", resume_only_frontend)
+    world.run("resume a")
+    assert_worker_is_kept(world)
+
+
 @pytest.mark.parametrize("is_noticed", [False, True])
 def test_node_that_stopped_unchecked_after_a_killed_pause_is_kept(world, uploads, is_noticed):
     world.config["cluster/a"]["compute_nodes"] = 2

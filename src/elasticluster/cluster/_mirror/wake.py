@@ -110,6 +110,6 @@ class Wake:
         ours = self._paused.node(node.name)
         if not (ours and ours.instance_id == node.instance_id and ours.state is NodeState.PAUSED):
             return node
-        if node.state is NodeState.PAUSED:
+        if node.state is NodeState.PAUSED or not ours.host_keys:  # without them, it could not be asked
             return node
         return replace(node, pending_uploads=ours.pending_uploads, unsaved_paths=ours.unsaved_paths)
