@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import re
 from functools import partial
 from http.server import HTTPServer, SimpleHTTPRequestHandler
@@ -51,10 +52,9 @@ def test_ansible_task_conditions_evaluate_to_booleans(tmp_path: Path) -> None:
 
 def exports(path: Path) -> dict[str, Any]:
     """Return the step that exports home directories, into another file."""
-    exporting = step("Export the home directories")
-    (module,) = [key for key in exporting if "." in key]
-    ours = {key: value for key, value in exporting[module].items() if key not in ("owner", "group")}
-    return {module: ours | {"path": str(path)}, "when": step("Set up the NFS server")["when"]}
+    (file,) = step("Export the home directories")["elasticluster_files"]["files"]
+    ours = file | {"path": str(path), "owner": str(os.getuid()), "group": str(os.getgid())}
+    return {"elasticluster_files": {"files": [ours]}, "when": step("Set up the NFS server")["when"]}
 
 
 def test_exports_directory_is_created_if_missing(tmp_path: Path) -> None:

@@ -109,6 +109,7 @@ def play(folder: Path, *steps: dict[str, Any]) -> subprocess.CompletedProcess[st
     filters = ":".join(map(str, ROLES.glob("*/filter_plugins")))  # these plays run outside the roles
     settings = {"ANSIBLE_FILTER_PLUGINS": filters, "ANSIBLE_LOCAL_TEMP": str(folder), "ANSIBLE_NOCOLOR": "1"}
     settings["ANSIBLE_ACTION_PLUGINS"] = str(PLAYBOOKS / "action_plugins")
+    settings["ANSIBLE_LIBRARY"] = str(PLAYBOOKS / "library")
     return subprocess.run(
         [program, "--inventory=inventory.json", "play.json"],
         cwd=folder,

@@ -1,12 +1,10 @@
 ---
 - name: Export the home directories
-  ansible.builtin.blockinfile: # unlike template, this also creates the directory
-    path: /etc/exports.d/elasticluster.exports
-    create: true
-    block: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
-    owner: root
-    group: root
-    mode: "0644"
+  elasticluster_files:
+    files:
+      - path: /etc/exports.d/elasticluster.exports
+        content: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
+        ignore_comments: true
 
 - name: Create the mount points in exported directories # NFS denies this to root on the other nodes
   elasticluster_script:
@@ -21,11 +19,10 @@
   changed_when: "'changed' in common_created.stdout_lines"
 
 - name: Start the NFS server
-  ansible.builtin.systemd_service:
-    name: "{{ common_software.nfs_service }}"
-    state: started
-    enabled: true
+  elasticluster_service:
+    name: nfs-server
 
 - name: Reload NFS exports
-  ansible.builtin.command: exportfs -ra
+  elasticluster_script:
+    cmd: exportfs -ra
   changed_when: false

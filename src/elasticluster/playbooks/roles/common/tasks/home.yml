@@ -45,20 +45,20 @@
   register: common_home_unit
   when: common_mounts_home
 
+# This abandons an attempt to mount a former server.
+- name: Mount the home directories from a new server # noqa: no-handler - later tasks need /home
+  elasticluster_service:
+    name: home.mount
+  when: common_home_unit is changed
+
+# This waits for an attempt in progress, as after a boot, because jobs can start as soon as it succeeds.
 - name: Mount the home directories
   ansible.builtin.systemd_service:
     name: home.mount
     state: started
     enabled: true
     daemon_reload: true
-  register: common_home_mount
-  when: common_mounts_home
-
-- name: Abandon the attempt to mount a former server # noqa: no-handler - later tasks need /home
-  ansible.builtin.systemd_service:
-    name: home.mount
-    state: restarted
-  when: common_home_unit is changed and common_home_mount.status.ActiveState | default("") == "activating"
+  when: common_mounts_home and common_home_unit is not changed
 
 - name: Mount shared volumes over NFS
   elasticluster_script:

@@ -6,7 +6,6 @@ common_software_by_family:
     resolver: dnsmasq-base # includes no service unit
     nfs_server: nfs-kernel-server
     nfs_client: nfs-common
-    nfs_service: nfs-kernel-server
     makers_key: /usr/share/keyrings/{{ common_makers }}.asc
     makers_repository: /etc/apt/sources.list.d/{{ common_makers }}.sources
     java: "{{ common_java_by_release[common_system.name] | default('openjdk-21') }}-jre-headless"
@@ -18,7 +17,6 @@ common_software_by_family:
     resolver: dnsmasq # the packaged service is not started
     nfs_server: nfs-utils
     nfs_client: nfs-utils
-    nfs_service: nfs-server
     makers_key: /etc/pki/rpm-gpg/{{ common_makers }}.asc
     makers_repository: /etc/yum.repos.d/{{ common_makers }}.repo
     java: java-21-openjdk-headless
