@@ -34,7 +34,7 @@ from elasticluster.naming import format_names, printable
 # Both are part of the stored format of `NodeRecord.pending_uploads`: rewording them needs a migration.
 _UNKNOWN = "cannot tell whether it has pending uploads"
 _THEN = ", and then: "
-_UNCHECKED = f"{_UNKNOWN}: it has run since it was last checked"
+_UNCHECKED = f"{_UNKNOWN}: it may have run since it was last checked"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -134,7 +134,7 @@ def store_findings(operation: Operation, names: Collection[str], findings: Mappi
 
 
 def mark_unchecked(cluster: ClusterRecord, nodes: Iterable[NodeRecord]) -> ClusterRecord:
-    """Record that these nodes have run since their last check, if they could hold uploads."""
+    """Record that these nodes may have run since their last check, if they could hold uploads."""
     writers = [n for n in nodes if n.host_keys and has_writable_bucket(cluster, n) and not n.pending_uploads]
     if not writers:
         return cluster
