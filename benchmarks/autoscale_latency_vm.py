@@ -68,6 +68,7 @@ class LatencyRehearsal(Rehearsal):
         if reason_not_to_save(self._context) or self.progress.notes.get("measured") != commit():
             samples = {name: [] for name in samples}
         for name, take in (("checkout", self._start_by_autoscaler), ("by hand", self._start_by_hand)):
+            del samples[name][self._repeats :]
             for number in range(len(samples[name]), self._repeats):
                 samples[name].append(take(number))
                 print_sample(name, samples[name][-1])

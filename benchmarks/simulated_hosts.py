@@ -121,7 +121,7 @@ def main() -> int:
         result["compared"] = {options.compare: old}
         ratio = rows[-1]["cpu_seconds_per_worker"] / old["cpu_seconds_per_worker"]
         met.append(verdict(f"CPU time / {options.compare}", ratio, 0.12))
-    write("simulated_hosts", result)
+    write("simulated_hosts_slow" if options.setup_seconds else "simulated_hosts", result)
     return 0 if all(met) else 1
 
 
