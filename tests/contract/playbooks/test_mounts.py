@@ -95,3 +95,22 @@ def test_server_creates_the_workers_mount_points_in_exported_directories(tmp_pat
     )
     assert done.returncode == 0, done.stdout + done.stderr
     assert ((volume / "a").is_dir(), (tmp_path / "volume2").exists()) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("state", "new_unit", "verb"),
+    [
+        ("inactive", "yes", "start"),
+        ("activating", "yes", "restart"),
+        ("activating", "no", "start"),
+        ("active", "yes", "start"),
+    ],
+)
+def test_only_an_attempt_to_mount_a_former_home_server_is_abandoned(node, tmp_path, state, new_unit, verb):
+    systemctl = f"""case $1 in
+        is-active) [ "$2" = --quiet ] || echo {state}; [ {state} = active ] ;;
+        *start) echo "$1" ;;
+    esac"""
+    install(tmp_path / "bin", "systemctl", systemctl)
+    output, _ = node(f"sh {ROLES}/common/files/mount-home.sh {new_unit}")
+    assert output.split() == ([verb] if state == "active" else ["changed", verb])

@@ -4,7 +4,6 @@
     files:
       - path: /etc/exports.d/elasticluster.exports
         content: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
-        ignore_comments: true
 
 - name: Create the mount points in exported directories # NFS denies this to root on the other nodes
   elasticluster_script:

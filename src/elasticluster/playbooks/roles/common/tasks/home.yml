@@ -45,20 +45,13 @@
   register: common_home_unit
   when: common_mounts_home
 
-# This abandons an attempt to mount a former server.
-- name: Mount the home directories from a new server # noqa: no-handler - later tasks need /home
-  elasticluster_service:
-    name: home.mount
-  when: common_home_unit is changed
-
-# This waits for an attempt in progress, as after a boot, because jobs can start as soon as it succeeds.
-- name: Mount the home directories
-  ansible.builtin.systemd_service:
-    name: home.mount
-    state: started
-    enabled: true
-    daemon_reload: true
-  when: common_mounts_home and common_home_unit is not changed
+- name: Mount the home directories # systemd_service would not wait for an attempt in progress, as after a boot
+  elasticluster_script:
+    name: mount-home.sh
+    args: ["{{ 'yes' if common_home_unit is changed else 'no' }}"]
+  register: common_home_mount
+  changed_when: "'changed' in common_home_mount.stdout_lines"
+  when: common_mounts_home
 
 - name: Mount shared volumes over NFS
   elasticluster_script:
