@@ -40,6 +40,19 @@ def test_autoscaler_adds_nodes_of_the_smallest_kind_that_fits_the_jobs(jobs, add
     assert sum(jobs.count for jobs in packer.waiting) == waiting
 
 
+@pytest.mark.parametrize(
+    ("jobs", "subject"),
+    [
+        ([{"count": 3}], "1 job like job 0"),
+        ([{"count": 3}, {}], "2 jobs like job 0"),
+        ([{"count": 2}, {"count": 2}], "job 1 and 1 more"),
+    ],
+)
+def test_a_job_that_gets_a_node_is_not_reported_as_waiting(jobs, subject):
+    (waiting,) = pack(*(job | {"gpus": 1} for job in jobs)).waiting
+    assert f"for {subject}:" in str(waiting)
+
+
 @pytest.mark.parametrize(("exclusive", "reserved"), [(False, {"busy"}), (True, {"idle"})])
 def test_autoscaler_places_jobs_on_existing_nodes_before_adding_nodes(exclusive, reserved):
     bins = [Bin("small", Size(cpus=1), "busy", empty=False), Bin("small", SMALL.size, "idle")]

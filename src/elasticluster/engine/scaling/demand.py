@@ -86,14 +86,20 @@ class JobGroup:
 class WaitingJobs:
     """A group of `count` queued jobs for which no nodes will be added, all for the same reason.
 
-    `id` is the first job's ID.
+    Attributes:
+        id: the first job's ID.
+        is_example: whether that job may get a node, because only some of the jobs like it wait.
     """
 
     id: str
     count: int
     reason: str
+    is_example: bool = field(default=False, compare=False)
 
     def __str__(self) -> str:
+        if self.is_example:
+            jobs = "1 job" if self.count == 1 else f"{self.count} jobs"
+            return f"No new node for {jobs} like job {self.id}: {self.reason}"
         others = f" and {self.count - 1} more" if self.count > 1 else ""
         return f"No new node for job {self.id}{others}: {self.reason}"
 

@@ -104,13 +104,13 @@ class Packer:
             for pool in ordered
         }
         self._too_much_memory: dict[object, float] = {}
-        self._waiting: dict[str, tuple[str, int]] = {}
+        self._waiting: dict[str, WaitingJobs] = {}
         sizes = "; ".join(f"{pool.kind}: {pool.size}" for pool in ordered)
         self._no_match = f"no elastic kind meets its requirements ({sizes})"
 
     @property
     def waiting(self) -> list[WaitingJobs]:
-        return [WaitingJobs(id=id_, count=n, reason=reason) for reason, (id_, n) in self._waiting.items()]
+        return [*self._waiting.values()]
 
     def place(self, job: JobGroup) -> None:
         pools = self._select_pools(job)
@@ -199,9 +199,12 @@ class Packer:
         return blocked or f"other jobs or unavailable nodes take up the maximum ({limits})"
 
     def add_waiting(self, job: JobGroup, count: int, reason: str) -> None:
-        if reason:
-            first, total = self._waiting.get(reason, (job.id, 0))
-            self._waiting[reason] = first, total + count
+        if earlier := self._waiting.get(reason):
+            self._waiting[reason] = replace(earlier, count=earlier.count + count)
+        elif reason:
+            self._waiting[reason] = WaitingJobs(
+                id=job.id, count=count, reason=reason, is_example=count < job.count
+            )
 
 
 def _shares_cores(job: JobGroup) -> bool:
