@@ -234,6 +234,7 @@ def test_images_in_use_are_not_removed(baked):
     assert in_use.stdout == ""
     warnings = [line for line in in_use.stderr.splitlines() if line.startswith("WARNING: ")]
     assert [sum(image in line for line in warnings) for image in baked.images.values()] == [1, 1]
+    assert all("in use by instance 'slurm-" in line for line in warnings)
     assert listed(baked) == baked.images
     baked.ok("stop", "--yes", "slurm")
 

@@ -66,8 +66,9 @@ class DockerImages(BakedImages):
         return PreparedImage(id=image, key="", tags=to_tags({}))
 
     def list_users(self, image: str) -> list[str]:
-        """Return an empty list, since Docker itself refuses to delete an image that is in use."""
-        return []
+        with self._cloud.use("list containers") as api:
+            containers = api.containers(all=True, filters={"ancestor": image})
+        return [item["Names"][0].lstrip("/") for item in containers]
 
     def _delete(self, image: str) -> None:
         with self._cloud.use(Action.on("remove image", image), ImageError) as api:

@@ -186,8 +186,7 @@ class DockerProvider(CommonCloudProvider):
         return [image for image in self.list_all_images() if is_cache_key(image.key)]
 
     def is_image_in_use(self, image_id: str) -> bool:
-        with self._engine.use("list containers") as api:
-            return bool(api.containers(all=True, quiet=True, filters={"ancestor": image_id}))
+        return bool(self._images and self._images.list_users(image_id))
 
     def get_builder_flavor(self, flavor: str) -> str:
         """Return a flavor with the same memory and all of the host's CPUs."""
