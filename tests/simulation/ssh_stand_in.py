@@ -38,20 +38,21 @@ SYSTEM = {
     "packages": " ".join([PACKAGES, *(f"lib{number}" for number in range(500))]),
     "os_release": {"ID": "debian", "ID_LIKE": "", "VERSION_ID": "13", "ARCHITECTURE": "x86_64"},
 }
-MODULES = {
-    "elasticluster_subnet": {"subnet": "127.1.0.0/16", "neighbors": [], "firewall": {}},
-    "slurm_facts": {
-        "version": [24, 11],
-        "plugins": ["cgroup_v2", "mpi_pmix_v5"],
-        "cgroups": "" if IS_CONTAINER else "cgroup_v2",
-        "hardware": {} if IS_CONTAINER else HARDWARE,
-        "tmp_mb": 10000,
-        "booted": 1,
-        "jobs": [],
-        "gpus": [],
-        "pmix": "/usr/lib/libpmix.so.2",
-        "memory": {},
-    },
+SLURM_FACTS = {
+    "version": [24, 11],
+    "plugins": ["cgroup_v2", "mpi_pmix_v5"],
+    "cgroups": "" if IS_CONTAINER else "cgroup_v2",
+    "hardware": {} if IS_CONTAINER else HARDWARE,
+    "tmp_mb": 10000,
+    "booted": 1,
+    "jobs": [],
+    "gpus": [],
+    "pmix": "/usr/lib/libpmix.so.2",
+    "memory": {},
+}
+MODULES = {  # by a line of their code, because JSONARGS modules are sent without their names
+    "def find_networks": {"subnet": "127.1.0.0/16", "neighbors": [], "firewall": {}},
+    "def detect_version": SLURM_FACTS,
 }
 
 
@@ -81,10 +82,7 @@ def answer(command):
     if "base64 -d" in command:
         script = a2b_base64(max(command.replace("'", " ").split(), key=len)).decode()
         return f"{MARKER}\n{answer_script(script)}\n{MARKER}"
-    module = stdin.rpartition("\nansible_module='")[2].partition("'")[0]
-    if "def detect_version" in stdin:  # JSONARGS modules are sent without their names
-        module = "slurm_facts"
-    return to_json(MODULES.get(module, {"changed": True}))
+    return to_json(next((result for text, result in MODULES.items() if text in stdin), {"changed": True}))
 
 
 def send(event, **fields):
@@ -109,7 +107,7 @@ def answer_as_agent():
             os.write(1, line.replace("NODE", NODE).encode())
             time.sleep(SETUP_SECONDS / len(lines))
         send("os", node=NODE, release=SYSTEM["os_release"])
-        send("facts", node=NODE, facts={"slurm_node": MODULES["slurm_facts"]})
+        send("facts", node=NODE, facts={"slurm_node": SLURM_FACTS})
         send("end", nodes={NODE: {"changed": 1, "failures": 0, "unreachable": 0}}, checks={}, warnings={})
         send("exit", status=0, errors="", output="")
 

@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that configures name resolution between cluster nodes.
 
 One node runs dnsmasq, which forwards external names to that node's original DNS servers. The other nodes
@@ -11,12 +12,17 @@ Options:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
+
+import json
 import os
 import subprocess
 from pathlib import Path
+from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 HEADER = "# Written by ElastiCluster: do not edit here."
 DOMAIN = "elasticluster.internal"  # .internal is reserved for private use
 UNITS = Path("/etc/systemd/system")
@@ -256,17 +262,17 @@ def apply(address: str, hosts: str | None) -> bool:
     return changed or force
 
 
-def main() -> None:
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
+    if params["_ansible_check_mode"]:
+        return {"skipped": True, "msg": "check mode is not supported"}
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
-    options = {"address": {"type": "str", "required": True}, "hosts": {"type": "str"}}
-    module = AnsibleModule(argument_spec=options)
     try:
-        module.exit_json(changed=apply(module.params["address"], module.params["hosts"]))
+        return {"changed": apply(params["address"], params["hosts"])}
     except subprocess.CalledProcessError as exc:
-        module.fail_json(msg=f"{' '.join(exc.cmd)}: {exc.stderr.strip() or exc}")
+        return {"failed": True, "msg": f"{' '.join(exc.cmd)}: {exc.stderr.strip() or exc}"}
     except OSError as exc:
-        module.fail_json(msg=str(exc))
+        return {"failed": True, "msg": str(exc)}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(run_module(json.loads(_PARAMS))))

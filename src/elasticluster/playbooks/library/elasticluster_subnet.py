@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that reports a node's subnet. It changes nothing.
 
 Options:
@@ -12,13 +13,18 @@ Returns:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
+
 import json
+import os
+import subprocess
 from ipaddress import ip_address, ip_network
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 STATE = Path("/etc/elasticluster/firewall.json")
 ASSUMED_PREFIX = 20  # the size of the subnets in Google's default network
 
@@ -57,17 +63,24 @@ def find_networks(address: str, routes: list[dict[str, Any]]) -> tuple[str, list
     return subnet, [str(network) for network, device in attached if device == interface]
 
 
-def main() -> None:
-    module = AnsibleModule({"address": {"type": "str", "required": True}}, supports_check_mode=True)
-    ip = module.get_bin_path("ip", required=True)
-    routes: list[dict[str, Any]] = []
-    for family in ("-4", "-6"):  # IPv6 may be disabled
-        status, output, _ = module.run_command([ip, "--json", family, "route"], check_rc=family == "-4")
-        routes += [] if status else json.loads(output or "[]")
-    subnet, neighbors = find_networks(module.params["address"], routes)
+def list_routes(family: str) -> subprocess.CompletedProcess[str]:
+    env = {**os.environ, "PATH": f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"}
+    command = ["ip", "--json", family, "route"]
+    return subprocess.run(command, input="", env=env, capture_output=True, text=True, check=False)
+
+
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
+    try:
+        ipv4, ipv6 = list_routes("-4"), list_routes("-6")
+    except OSError as error:
+        return {"failed": True, "msg": str(error)}
+    if ipv4.returncode:  # IPv6 may be disabled
+        return {"failed": True, "msg": f"ip route: {ipv4.stderr.strip()}"}
+    outputs = (result.stdout for result in (ipv4, ipv6) if result.stdout and not result.returncode)
+    subnet, neighbors = find_networks(params["address"], [r for text in outputs for r in json.loads(text)])
     firewall = json.loads(STATE.read_text()) if STATE.exists() else {}
-    module.exit_json(changed=False, subnet=subnet, neighbors=neighbors, firewall=firewall)
+    return {"changed": False, "subnet": subnet, "neighbors": neighbors, "firewall": firewall}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(run_module(json.loads(_PARAMS))))
