@@ -13,11 +13,12 @@ import contextlib
 import json
 import os
 import platform
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import groupby
 from pathlib import Path
 
-from tests.harness.levels import READ_EVERY_DOCUMENT
+from tests.harness.levels import READ_EVERY_DOCUMENT, READ_EVERY_TEST
 from tests.harness.prerequisites import explain_missing
 from tests.harness.tree import Tree
 
@@ -36,7 +37,7 @@ def describe_conditions(requires: Collection[str], without: Collection[str]) -> 
 
 @dataclass
 class Attempt:
-    """One run of a group.
+    """One run of a group's remaining test files.
 
     Attributes:
         exit_code: None if the attempt was interrupted.
@@ -62,12 +63,8 @@ class Attempt:
         return self.directory / "events.jsonl"
 
     @property
-    def outcome(self) -> str:
-        if self.exit_code or FAILED in self.outcomes.values():
-            return FAILED
-        if self.exit_code is None:
-            return NOT_RUN
-        return SKIPPED if {*self.outcomes.values()} == {SKIPPED} else PASSED
+    def failed_outside_tests(self) -> bool:
+        return bool(self.exit_code) and FAILED not in self.outcomes.values()
 
     @classmethod
     def begin(cls, parent: Path, tree: Tree, conditions: list[str]) -> Attempt:
@@ -100,51 +97,83 @@ class Attempt:
             self.outcomes[running] = FAILED
 
     def applies_to(self, tree: Tree, conditions: list[str]) -> bool:
+        group = self.directory.parent.name
         then, now = self.tree.documents, tree.documents
-        read = {*then, *now} if self.directory.parent.name in READ_EVERY_DOCUMENT else self.read
-        same_documents = all(then.get(name) == now.get(name) for name in read)
-        return same_documents and (self.tree.code, self.conditions) == (tree.code, conditions)
+        read = {*then, *now} if group in READ_EVERY_DOCUMENT else self.read
+        return (
+            (self.tree.code, self.conditions) == (tree.code, conditions)
+            and all(then.get(name) == now.get(name) for name in read)
+            and (group not in READ_EVERY_TEST or self.tree.tests == tree.tests)
+        )
 
 
-@dataclass(frozen=True)
 class Group:
-    """A group's tests, and its attempts on the current tree, oldest first."""
+    """A group's results on the current tree.
 
-    name: str
-    tests: Collection[str]
-    attempts: Sequence[Attempt]
+    A test file is the unit, because its tests may be consecutive steps. It takes its result from the last
+    attempt in which it failed or ran to its end, so an interruption does not hide an earlier failure.
 
-    @property
-    def last(self) -> Attempt | None:
-        """The attempt that counts. An interruption does not hide an earlier failure."""
-        decided = [attempt for attempt in self.attempts if attempt.outcome != NOT_RUN]
-        return next(reversed(decided or self.attempts), None)
+    Args:
+        attempts: those that apply to the tree, oldest first.
+
+    Attributes:
+        outcomes: of each test, by node ID.
+        sources: the attempt from which each test has its outcome.
+        fault: the last attempt that ended, if it failed outside its tests.
+    """
+
+    def __init__(self, name: str, tests: Collection[str], attempts: Sequence[Attempt], tree: Tree) -> None:
+        self.name, self._attempts, self._tree = name, attempts, tree
+        self._ended = [attempt for attempt in attempts if attempt.exit_code is not None]
+        self.fault = next((attempt for attempt in self._ended[-1:] if attempt.failed_outside_tests), None)
+        self.sources: dict[str, Attempt] = {}
+        for file, group in groupby(sorted(tests, key=get_file), get_file):
+            members = [*group]
+            for attempt in self._list_attempts(file):
+                found = {attempt.outcomes.get(test) for test in members}
+                if FAILED in found or not (None in found or attempt.failed_outside_tests):
+                    self.sources |= dict.fromkeys(members, attempt)
+        self.outcomes = {
+            test: self.sources[test].outcomes.get(test, NOT_RUN) if test in self.sources else NOT_RUN
+            for test in tests
+        }
 
     @property
     def outcome(self) -> str:
-        return self.last.outcome if self.last else NOT_RUN
+        found = {*self.outcomes.values()} or {PASSED if self._ended else NOT_RUN}
+        if self.fault:
+            return FAILED
+        return next(outcome for outcome in (FAILED, NOT_RUN, PASSED, SKIPPED) if outcome in found)
 
-    @property
-    def outcomes(self) -> Mapping[str, str]:
-        """The outcome of each test, by node ID."""
-        ended = self.last.outcomes if self.last else {}
-        return ended if self.outcome == PASSED else dict.fromkeys(self.tests, NOT_RUN) | ended
+    def list_remaining_files(self) -> list[str]:
+        tests = (test for test, outcome in self.outcomes.items() if outcome in (FAILED, NOT_RUN))
+        return [*dict.fromkeys(map(get_file, tests))]
 
     def find_flaky(self) -> dict[str, Path]:
         """Return the tests that passed only on a rerun, each with the log of its last failure."""
-        flaky, outcomes = {}, self.outcomes
-        for attempt in self.attempts:
-            failed = [test for test, outcome in attempt.outcomes.items() if outcome == FAILED]
-            flaky |= {test: attempt.log for test in failed if outcomes.get(test) == PASSED}
-            if attempt.outcome == FAILED and not failed and self.outcome == PASSED:
+        flaky = {
+            test: attempt.log
+            for test, outcome in self.outcomes.items()
+            for attempt in self._list_attempts(get_file(test))
+            if (attempt.outcomes.get(test), outcome) == (FAILED, PASSED)
+        }
+        for attempt in self._attempts:
+            if attempt.failed_outside_tests and self.outcome == PASSED:
                 flaky[f"{self.name}, outside its tests"] = attempt.log
         return flaky
 
+    def _list_attempts(self, file: str) -> list[Attempt]:
+        return [one for one in self._attempts if one.tree.tests.get(file) == self._tree.tests.get(file)]
+
+
+def get_file(test: str) -> str:
+    return test.partition("::")[0]
+
 
 def load_attempts(parent: Path) -> Iterator[Attempt]:
-    """Yield a group's attempts, oldest first, except those that a crash has left unreadable."""
+    """Yield a group's attempts, oldest first, except those that are truncated or in an older format."""
     for directory in sorted(_list_directories(parent), key=lambda path: int(path.name)):
-        with contextlib.suppress(OSError, ValueError):
+        with contextlib.suppress(OSError, TypeError, ValueError):
             fields = json.loads((directory / "attempt.json").read_text())
             attempt = Attempt(directory, Tree(**fields.pop("tree")), **fields)
             attempt.read_events()

@@ -12,11 +12,14 @@ import signal
 import subprocess
 import sys
 from collections.abc import Sequence
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
+from itertools import chain
 from pathlib import Path
 from typing import IO
 
 from tests.harness.attempts import (
     FAILED,
+    NOT_RUN,
     PASSED,
     SKIPPED,
     Attempt,
@@ -49,18 +52,18 @@ class FullRun:
     Args:
         lock: an open file that the children inherit, so that an orphaned one excludes a new run.
         without: the prerequisites to do without.
+        slots: how many groups run at once. At most one of them boots virtual machines.
     """
 
-    def __init__(self, lock: IO[str], without: Sequence[str]) -> None:
-        self._lock, self._without = lock, without
-        self._child: subprocess.Popen[bytes] | None = None
+    def __init__(self, lock: IO[str], without: Sequence[str], slots: int) -> None:
+        self._lock, self._without, self._slots = lock, without, slots
+        self._children: list[subprocess.Popen[bytes]] = []
         self._signal = 0
-        self._tree = Tree.read(Path())
+        self._tested = self._tree = Tree.read(Path())
         self._plan = {STATIC_CHECKS: {}, **_collect()}
-        self._conditions = {
-            name: describe_conditions({need for needs in tests.values() for need in needs}, without)
-            for name, tests in self._plan.items()
-        }
+        needs = {name: {*chain(*tests.values())} for name, tests in self._plan.items()}
+        self._conditions = {name: describe_conditions(needs[name], without) for name in needs}
+        self._heavy = {name for name in needs if "qemu" in needs[name]}
 
     def run(self, names: Sequence[str], temporary: Path) -> bool:
         """Run the named groups or all of them, print the summary, and return whether they have passed."""
@@ -68,10 +71,8 @@ class FullRun:
             signal.signal(number, self._interrupt)
         try:
             selected = [group for group in self._summarize() if group.name in names or not names]
-            for index, group in enumerate(sorted(selected, key=_rank)):
-                if group.outcome != PASSED:
-                    self._run_group(group, temporary / str(index))
-                    self._summarize()
+            remaining = [group for group in selected if group.outcome in (FAILED, NOT_RUN)]
+            self._run_groups(sorted(remaining, key=self._rank), temporary)
         finally:
             groups = self._summarize()
             print(f"\n{(STATE / 'summary.txt').read_text()}\nThis summary is in {STATE / 'summary.txt'}.")
@@ -83,26 +84,53 @@ class FullRun:
         return outcomes - {SKIPPED} == {PASSED}
 
     def _summarize(self) -> list[Group]:
-        groups = []
+        groups, tree = [], self._tree
         for name, tests in self._plan.items():
-            attempts, conditions = load_attempts(STATE / name), self._conditions[name]
-            groups.append(Group(name, tests, [a for a in attempts if a.applies_to(self._tree, conditions)]))
-        write_atomically(STATE / "summary.txt", format_summary(groups, self._tree))
+            attempts = [a for a in load_attempts(STATE / name) if a.applies_to(tree, self._conditions[name])]
+            groups.append(Group(name, tests, attempts, tree))
+        write_atomically(STATE / "summary.txt", format_summary(groups, tree))
         return groups
 
-    def _run_group(self, group: Group, temporary: Path) -> None:
-        self._check_continuation()
-        attempt = Attempt.begin(STATE / group.name, self._tree, self._conditions[group.name])
-        print(f"Running {group.name}; its log is {attempt.log}", flush=True)
+    def _rank(self, group: Group) -> tuple[bool, bool, int]:
+        """Order the groups. Failed ones go last, or repeated interruptions could starve the others.
+
+        Virtual machines take longest, so they start at once. Of the other groups, quick ones go first.
+        """
+        level = LEVELS[0] if group.name == STATIC_CHECKS else get_lowest_level(group.name)
+        return group.outcome == FAILED, group.name not in self._heavy, LEVELS.index(level)
+
+    def _run_groups(self, waiting: list[Group], temporary: Path) -> None:
+        running: dict[Future[None], str] = {}
+        with ThreadPoolExecutor(self._slots) as pool:
+            try:
+                while waiting or running:
+                    excluded = self._heavy if self._heavy.intersection(running.values()) else ()
+                    group = next((group for group in waiting if group.name not in excluded), None)
+                    if group and len(running) < self._slots:
+                        self._check_continuation()
+                        waiting.remove(group)
+                        attempt = Attempt.begin(STATE / group.name, self._tree, self._conditions[group.name])
+                        print(f"Running {group.name}; its log is {attempt.log}", flush=True)
+                        directory = temporary / str(len(waiting))
+                        running[pool.submit(self._run_group, group, attempt, directory)] = group.name
+                        continue
+                    for future in wait(running, return_when=FIRST_COMPLETED).done:
+                        del running[future]
+                        future.result()
+                    self._summarize()
+            except Exception:
+                if not self._signal:
+                    self._interrupt(signal.SIGTERM, None)
+                raise
+
+    def _run_group(self, group: Group, attempt: Attempt, temporary: Path) -> None:
         temporary.mkdir()
         temporary.chmod(0o755)  # PostgreSQL runs as another user
         exit_code = self._execute(self._build_command(group, attempt, temporary), attempt, temporary)
-        self._check_continuation()
         if exit_code == _ALL_SKIPPED:
             attempt.read_events()
             exit_code = 0 if attempt.outcomes else exit_code
         residue = self._execute(["scripts/residue", str(temporary)], attempt, temporary)
-        self._check_continuation()
         attempt.exit_code = exit_code or residue
         attempt.save()
         if attempt.exit_code:
@@ -115,17 +143,17 @@ class FullRun:
             return ["scripts/lint"]
         return [
             *_PYTEST,
-            *("-v", "--durations=15", f"--group={group.name}", f"--basetemp={temporary}/run"),
+            *("-v", "--durations=15", "--report-at-once"),
+            *(f"--group={group.name}", f"--basetemp={temporary}/run"),
             f"--write-events={attempt.events}",
             f"--junitxml={attempt.directory}/junit.xml",
             *(f"--without={name}" for name in self._without),
-            # Other groups' modules would take time to import, and may read other documents.
-            *dict.fromkeys(test.partition("::")[0] for test in group.tests),
+            *group.list_remaining_files(),
         ]
 
     def _execute(self, command: list[str], attempt: Attempt, temporary: Path) -> int:
         with attempt.log.open("a") as log:
-            self._child = subprocess.Popen(
+            child = subprocess.Popen(
                 command,
                 stdin=subprocess.DEVNULL,
                 stdout=log,
@@ -133,19 +161,25 @@ class FullRun:
                 env=os.environ | {"TMPDIR": str(temporary)},
                 pass_fds=[self._lock.fileno()] if command[0] == sys.executable else [],
             )
-            return self._child.wait()
+        self._children.append(child)
+        if self._signal:  # it came too early to reach this child
+            child.terminate()
+        exit_code = child.wait()
+        self._check_continuation()
+        return exit_code
 
     def _interrupt(self, number: int, _frame: object) -> None:
         """Let pytest clean up. A terminal's SIGINT has reached it already, and a second would abort that."""
         self._signal = number
-        if self._child and number != signal.SIGINT:
-            self._child.send_signal(signal.SIGINT)
+        if number != signal.SIGINT:
+            for child in self._children:
+                child.send_signal(signal.SIGINT)
 
     def _check_continuation(self) -> None:
-        tested, self._tree = self._tree, Tree.read(Path())
+        self._tree = Tree.read(Path())
         if self._signal:
             raise StoppedError("Interrupted. To continue, run the same command again.", 128 + self._signal)
-        if self._tree.code != tested.code:
+        if (self._tree.code, self._tree.tests) != (self._tested.code, self._tested.tests):
             raise StoppedError("The code changed during the run. To test it, run the same command again.")
 
 
@@ -159,24 +193,20 @@ def _collect() -> dict[str, dict[str, list[str]]]:
     return dict(sorted(json.loads(plan.read_text()).items()))
 
 
-def _rank(group: Group) -> tuple[bool, int]:
-    """Quick groups go first. Failed ones go last, or repeated interruptions could starve the others."""
-    level = LEVELS[0] if group.name == STATIC_CHECKS else get_lowest_level(group.name)
-    return group.outcome == FAILED, LEVELS.index(level)
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     names = {"action": "extend", "type": lambda text: text.split(","), "default": []}
     parser.add_argument("temporary", type=Path, help="an empty directory with a short path")
     parser.add_argument("--group", help="run only these groups", **names)
     parser.add_argument("--without", help="skip the tests that need these prerequisites", **names)
+    parser.add_argument("--slots", type=int, default=3, help="how many groups run at once")
     options = parser.parse_args()
     STATE.mkdir(parents=True, exist_ok=True)
     with (STATE / "lock").open("w") as lock:
         try:
             _acquire(lock)
-            return 0 if FullRun(lock, options.without).run(options.group, options.temporary) else 1
+            run = FullRun(lock, options.without, options.slots)
+            return 0 if run.run(options.group, options.temporary) else 1
         except StoppedError as error:
             print(error, file=sys.stderr)
             return error.exit_code

@@ -20,18 +20,13 @@ def format_summary(groups: Sequence[Group], tree: Tree) -> str:
         names = [group.name for group in groups if group.outcome == outcome]
         lines.append(f"{f'{outcome.capitalize()}:':<13}{', '.join(names) or 'none'}")
     lines += ["", f"{'Tests':<12}" + "".join(f"{outcome:>13}" for outcome in OUTCOMES)]
-    for group in filter(lambda group: group.tests, groups):
+    for group in filter(lambda group: group.outcomes, groups):
         counts = Counter(group.outcomes.values())
         lines.append(f"{group.name:<12}" + "".join(f"{counts[outcome]:13}" for outcome in OUTCOMES))
     sections = {
         "Failed:": [
-            line
-            for group in groups
-            if group.outcome == FAILED
-            for line in (
-                f"{group.name} (log: {group.last.log})",
-                *(f"  {test}" for test in _select(group, FAILED)),
-            )
+            *(f"{group.name} (log: {group.fault.log})" for group in groups if group.fault),
+            *(f"{test} (log: {one.sources[test].log})" for one in groups for test in _select(one, FAILED)),
         ],
         "Skipped tests:": [
             f"{test}: {reason}" for group in groups for test, reason in _explain_skips(group).items()
@@ -72,7 +67,7 @@ def _select(group: Group, wanted: str) -> list[str]:
 
 
 def _explain_skips(group: Group) -> dict[str, str]:
-    return {test: group.last.reasons[test] for test in _select(group, SKIPPED)}
+    return {test: group.sources[test].reasons[test] for test in _select(group, SKIPPED)}
 
 
 def _describe_commit() -> str:

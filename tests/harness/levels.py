@@ -86,6 +86,8 @@ FULL_ONLY_GROUPS = {"matlab", "ganglia", "software", "clients", "openpbs", "post
 STATIC_CHECKS = "lint"
 # A full run notices the documents that the test process opens. These groups list them or use subprocesses.
 READ_EVERY_DOCUMENT = {STATIC_CHECKS, "docs", "packaging"}
+# These groups check or run the test files of other groups.
+READ_EVERY_TEST = {*READ_EVERY_DOCUMENT, "unit"}
 
 # The tests that need each entry of `prerequisites.PREREQUISITES`, besides those marked `requires`.
 REQUIRES = {

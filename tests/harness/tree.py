@@ -15,6 +15,7 @@ _DIRECTORIES = (".ci", ".github", "benchmarks", "docs", "examples", "scripts", "
 _FILES = ("*.md", "*.toml", ".ansible-lint", ".pre-commit-config.yaml", "LICENSE", "requirements*.txt")
 _GENERATED = ("__pycache__", "*.egg-info", ".*_cache", ".ansible", ".hypothesis", ".*.sw?", "*~")
 _DOCUMENTS = ("*.md", "docs/*", "benchmarks/results/*")
+_TEST_FILES = "tests/*/test_*.py"  # nothing imports them
 
 
 def is_document(path: str) -> bool:
@@ -23,18 +24,19 @@ def is_document(path: str) -> bool:
 
 @dataclass(frozen=True)
 class Tree:
-    """One digest for all code, and one for each document, by its path from the root."""
+    """One digest for each document and test file, by its path from the root, and one for all other code."""
 
     code: str
     documents: Mapping[str, str]
+    tests: Mapping[str, str]
 
     @classmethod
     def read(cls, root: Path) -> Tree:
         files = {path.relative_to(root).as_posix(): _digest_file(path) for path in _list_files(root)}
         files.pop(RESULT, None)
-        code = sorted(item for item in files.items() if not is_document(item[0]))
-        documents = {name: digest for name, digest in sorted(files.items()) if is_document(name)}
-        return cls(_digest(repr(code).encode()), documents)
+        documents = {name: files.pop(name) for name in sorted(files) if is_document(name)}
+        tests = {name: files.pop(name) for name in sorted(files) if fnmatchcase(name, _TEST_FILES)}
+        return cls(_digest(repr(sorted(files.items())).encode()), documents, tests)
 
 
 def _list_files(root: Path) -> Iterator[Path]:

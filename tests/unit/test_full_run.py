@@ -40,7 +40,7 @@ FIRST, SECOND = (f"tests/contract/test_a.py::test_{name}" for name in ("first", 
 
 class Checkout:
     def __init__(self, root):
-        self.root, self.command = root, None
+        self.root, self.command, self.slots = root, None, 1
         self.write(SUITE)
 
     def write(self, files):
@@ -52,10 +52,10 @@ class Checkout:
 
     def run(self, *arguments, exit_code=0):
         """Return the groups that were run."""
-        command = self.command or ["python", "-m", "tests.harness.full", tempfile.mkdtemp(dir=self.root)]
+        own = ["python", "-m", "tests.harness.full", f"--slots={self.slots}", tempfile.mkdtemp(dir=self.root)]
         path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
         done = subprocess.run(
-            [*command, *arguments],
+            [*(self.command or own), *arguments],
             cwd=self.root,
             env=os.environ | {"PATH": path, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
             capture_output=True,
@@ -115,16 +115,42 @@ def test_change_invalidates_only_the_groups_that_depend_on_it(checkout):
     assert checkout.groups == {"Passed": "lint", "Not yet run": "contract, unit"}
 
 
+def test_only_the_files_that_have_failed_or_changed_run_again(checkout):
+    def rerun(**options):
+        checkout.run("--group=contract", **options)
+        last = max((checkout.root / "build/full/contract").iterdir())
+        return {*re.findall(r"(?m)^tests/contract/(\w+)\.py::", (last / "log").read_text())}
+
+    checkout.write({"tests/contract/test_c.py": "def test_other(): pass", "build/second": "assert False"})
+    assert rerun(exit_code=1) == {"test_a", "test_c"}
+    assert rerun() == {"test_a"}
+    checkout.run()
+    checkout.write({"tests/contract/test_c.py": "def test_other(): assert True"})
+    assert rerun() == {"test_c"}
+    assert checkout.run() == ["lint", "unit"]
+    assert checkout.result["contract"]["passed"] == [FIRST, SECOND, "tests/contract/test_c.py::test_other"]
+
+
+@pytest.mark.full
+def test_groups_run_at_once_unless_both_boot_virtual_machines(checkout):
+    boot = "import pytest\n@pytest.mark.requires('qemu')\ndef test_boot(): pass"
+    checkout.write({"tests/contract/test_vm.py": boot, "tests/released/test_vm.py": boot})
+    checkout.slots = 3
+    assert checkout.run("--without=qemu")[:3] == ["contract", "lint", "unit"]
+    assert checkout.groups == {"Passed": "lint, contract, unit", "Skipped": "released"}
+
+
 def test_summary_names_failed_skipped_and_flaky_tests(checkout):
     checkout.write({"build/first": "assert False", "build/second": "os._exit(1)"})
     checkout.run("--without=registry", exit_code=1)
     assert checkout.groups == {"Passed": "lint, unit", "Failed": "contract"}
-    assert f"build/full/contract/1/log)\n    {FIRST}\n    {SECOND}\n" in checkout.summary
+    log = "(log: build/full/contract/1/log)"
+    assert f"Failed:\n  {FIRST} {log}\n  {SECOND} {log}\n" in checkout.summary
     assert "test_download: needs registry" in checkout.summary
     assert checkout.result is None
 
     assert checkout.run() == ["unit", "contract"]  # the skipped test can now run
-    assert f"{FIRST} (log: build/full/contract/1/log)" in checkout.summary.partition("only on a rerun")[2]
+    assert f"{FIRST} {log}" in checkout.summary.partition("only on a rerun")[2]
     assert checkout.result["contract"]["passed_only_on_rerun"] == [FIRST, SECOND]
     assert checkout.result["unit"]["skipped"] == {}
 
@@ -165,6 +191,8 @@ def test_script_resumes_unless_its_arguments_select_only_some_tests(checkout):
     [
         ("src/roles/README.md", "documents"),
         ("tests/unit/sample.txt", "code"),
+        ("tests/unit/conftest.py", "code"),
+        ("tests/unit/state/test_new.py", "tests"),
         ("requirements-dev.txt", "code"),
         ("README.md", "documents"),
         ("docs/images/new.png", "documents"),
@@ -174,7 +202,7 @@ def test_script_resumes_unless_its_arguments_select_only_some_tests(checkout):
         ("src/__pycache__/product.pyc", None),
     ],
 )
-def test_file_counts_as_code_or_as_a_document(checkout, path, changed):
+def test_file_counts_as_code_a_test_or_a_document(checkout, path, changed):
     before = vars(Tree.read(checkout.root))
     checkout.write({path: "new"})
     after = vars(Tree.read(checkout.root))
