@@ -112,5 +112,11 @@ def test_only_an_attempt_to_mount_a_former_home_server_is_abandoned(node, tmp_pa
         *start) echo "$1" ;;
     esac"""
     install(tmp_path / "bin", "systemctl", systemctl)
+    install(tmp_path / "bin", "findmnt", "")
     output, _ = node(f"sh {ROLES}/common/files/mount-home.sh {new_unit}")
     assert output.split() == ([verb] if state == "active" else ["changed", verb])
+
+
+def test_local_file_system_does_not_pass_for_the_shared_home(node):
+    output, _ = node(f"if sh {ROLES}/common/files/mount-home.sh yes; then exit 1; fi")
+    assert "this node has its own file system there" in output

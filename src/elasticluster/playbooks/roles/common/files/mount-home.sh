@@ -11,3 +11,8 @@ if ! systemctl "$verb" home.mount; then
   journalctl --unit=home.mount --since="@$began" --output=cat --no-pager >&2
   exit 1
 fi
+if ! findmnt --types nfs,nfs4 --mountpoint /home >/dev/null; then # the unit is active for any file system there
+  echo "Cannot share /home: this node has its own file system there." \
+    "Use an image without one, or set common_shared_home=none." >&2
+  exit 1
+fi
