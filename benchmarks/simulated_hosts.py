@@ -59,7 +59,7 @@ def measure(workers: int, *, containers: bool, **settings: str) -> dict[str, flo
         start = pool.submit(
             start_simulated, Path(directory), workers, ignore, containers=containers, **settings
         )
-        while wait([start], timeout=2).not_done:
+        while wait([start], timeout=0.25).not_done:
             peak = max(peak, measure_memory_kb(os.getpid()))
     for node in start.result().nodes:
         if node.state is not NodeState.READY:
@@ -113,7 +113,7 @@ def main() -> int:
     }
     ratio = rows[-1]["cpu_seconds_per_worker"] / rows[0]["cpu_seconds_per_worker"]
     met = [
-        verdict("CPU per worker, largest / smallest", ratio, 1.2),
+        verdict("CPU per worker, largest / smallest", ratio, 1.0 if options.setup_seconds else 1.2),
         verdict("MB", rows[-1]["memory_mb"], 1000),
     ]
     if options.compare:  # the target refers to dc28b0ab and 1,000 workers
