@@ -277,7 +277,7 @@ def _pause_with_frontend(
         listing = [i if i.id in failures else _as_stopped(i) for i in listing]  # a listing can lag
         record_stops(context, {item.id for item in listing} - failures.keys())
         operation.cluster = as_incomplete(reconcile(cluster, context, listing, adopt=True))
-        # `reconcile` takes these nodes for unchecked, but this pause has just checked them.
+        # `reconcile` marks their uploads as unknown, so restore what this pause has just found.
         operation.update(replace(operation.node(n.name), pending_uploads=n.pending_uploads) for n in before)
         operation.save()
     _record_pause(operation, before, instances, failures)

@@ -74,7 +74,7 @@ def run_module(params: dict[str, Any]) -> dict[str, Any]:
         ipv4, ipv6 = list_routes("-4"), list_routes("-6")
     except OSError as error:
         return {"failed": True, "msg": str(error)}
-    if ipv4.returncode:  # IPv6 may be disabled
+    if ipv4.returncode:  # a failure for IPv6 is ignored, because it may be disabled
         return {"failed": True, "msg": f"ip route: {ipv4.stderr.strip()}"}
     outputs = (result.stdout for result in (ipv4, ipv6) if result.stdout and not result.returncode)
     subnet, neighbors = find_networks(params["address"], [r for text in outputs for r in json.loads(text)])

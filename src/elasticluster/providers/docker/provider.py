@@ -110,7 +110,7 @@ class DockerProvider(CommonCloudProvider):
         super().__init__(self._engine, docker_host=docker_host, flavors=entries, **config)
         self._custom_flavors = custom_flavors(entries)
         self._flavor_changes = ContainerLimits(self._engine, self._custom_flavors)
-        self._images = baked_images.DockerImages(self._engine)
+        self._images: baked_images.DockerImages = baked_images.DockerImages(self._engine)
         self._volumes: DockerVolumes = DockerVolumes(self._engine, self._machines)
         self._mounts: dict[str, dict[str, str]] = {}  # cluster UUID -> mount point -> volume
         self._shared_tags: dict[str, Tags] = {}  # tags of each cluster's network and /home volume
@@ -186,7 +186,7 @@ class DockerProvider(CommonCloudProvider):
         return [image for image in self.list_all_images() if is_cache_key(image.key)]
 
     def is_image_in_use(self, image_id: str) -> bool:
-        return bool(self._images and self._images.list_users(image_id))
+        return bool(self._images.list_users(image_id))
 
     def get_builder_flavor(self, flavor: str) -> str:
         """Return a flavor with the same memory and all of the host's CPUs."""
