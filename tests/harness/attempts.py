@@ -18,20 +18,19 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from pathlib import Path
 
-from tests.harness.levels import READ_EVERY_DOCUMENT, READ_EVERY_TEST
+from tests.harness.levels import INPUTS, READ_EVERY_DOCUMENT, READ_EVERY_TEST
 from tests.harness.prerequisites import explain_missing
 from tests.harness.tree import Tree
 
 PASSED, FAILED, SKIPPED, NOT_RUN = OUTCOMES = ("passed", "failed", "skipped", "not yet run")
-_INPUT_VARIABLES = ("ELASTICLUSTER_TEST_", "ORANGEFS_PACKAGE")  # they enable tests or replace their inputs
 
 
-def describe_conditions(requires: Collection[str], without: Collection[str]) -> list[str]:
+def describe_conditions(group: str, requires: Collection[str], without: Collection[str]) -> list[str]:
     """Return what besides the tree decides which of a group's tests run, and on what."""
     return [
         f"Python {platform.python_version()}",
         *(f"without {name}" for name in sorted(requires) if name in without or explain_missing(name)),
-        *sorted(f"{name}={value}" for name, value in os.environ.items() if name.startswith(_INPUT_VARIABLES)),
+        *(f"{name}={os.environ[name]}" for name in INPUTS.get(group, ()) if name in os.environ),
     ]
 
 

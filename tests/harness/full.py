@@ -11,7 +11,7 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from itertools import chain
 from pathlib import Path
@@ -25,6 +25,7 @@ from tests.harness.attempts import (
     Attempt,
     Group,
     describe_conditions,
+    get_file,
     load_attempts,
     write_atomically,
 )
@@ -62,8 +63,9 @@ class FullRun:
         self._tested = self._tree = Tree.read(Path())
         self._plan = {STATIC_CHECKS: {}, **_collect()}
         needs = {name: {*chain(*tests.values())} for name, tests in self._plan.items()}
-        self._conditions = {name: describe_conditions(needs[name], without) for name in needs}
+        self._conditions = {name: describe_conditions(name, needs[name], without) for name in needs}
         self._heavy = {name for name in needs if "qemu" in needs[name]}
+        self._unproven = {name: _find_unproven(name, tests) for name, tests in self._plan.items()}
 
     def run(self, names: Sequence[str], temporary: Path) -> bool:
         """Run the named groups or all of them, print the summary, and return whether they have passed."""
@@ -91,13 +93,14 @@ class FullRun:
         write_atomically(STATE / "summary.txt", format_summary(groups, tree))
         return groups
 
-    def _rank(self, group: Group) -> tuple[bool, bool, int]:
-        """Order the groups. Failed ones go last, or repeated interruptions could starve the others.
-
-        Virtual machines take longest, so they start at once. Of the other groups, quick ones go first.
-        """
+    def _rank(self, group: Group) -> tuple[int, ...]:
         level = LEVELS[0] if group.name == STATIC_CHECKS else get_lowest_level(group.name)
-        return group.outcome == FAILED, group.name not in self._heavy, LEVELS.index(level)
+        return (
+            group.outcome == FAILED,  # or repeated interruptions could starve the other groups
+            group.name not in self._heavy,  # virtual machines take longest
+            group.name != STATIC_CHECKS and not self._unproven[group.name],
+            LEVELS.index(level),
+        )
 
     def _run_groups(self, waiting: list[Group], temporary: Path) -> None:
         running: dict[Future[None], str] = {}
@@ -148,7 +151,7 @@ class FullRun:
             f"--write-events={attempt.events}",
             f"--junitxml={attempt.directory}/junit.xml",
             *(f"--without={name}" for name in self._without),
-            *group.list_remaining_files(),
+            *sorted(group.list_remaining_files(), key=lambda file: file not in self._unproven[group.name]),
         ]
 
     def _execute(self, command: list[str], attempt: Attempt, temporary: Path) -> int:
@@ -191,6 +194,16 @@ def _collect() -> dict[str, dict[str, list[str]]]:
     if done.returncode:
         raise StoppedError(f"{done.stdout}The tests cannot be collected.")
     return dict(sorted(json.loads(plan.read_text()).items()))
+
+
+def _find_unproven(group: str, tests: Iterable[str]) -> set[str]:
+    """Return the files with a test that has not passed on any tree.
+
+    They go first, because they are the likeliest to need a fix, which invalidates every other result.
+    """
+    ended = (attempt.outcomes.items() for attempt in load_attempts(STATE / group))
+    proven = {test for test, outcome in chain(*ended) if outcome != FAILED}
+    return {get_file(test) for test in tests if test not in proven}
 
 
 def main() -> int:

@@ -89,6 +89,14 @@ READ_EVERY_DOCUMENT = {STATIC_CHECKS, "docs", "packaging"}
 # These groups check or run the test files of other groups.
 READ_EVERY_TEST = {*READ_EVERY_DOCUMENT, "unit"}
 
+# The environment variables that enable a group's tests or replace their inputs.
+_APACHE = ("ELASTICLUSTER_TEST_HADOOP", "ELASTICLUSTER_TEST_SPARK")
+INPUTS = {
+    **dict.fromkeys(("hadoop", "lifecycle", "ssh"), _APACHE),
+    "openpbs": ("ELASTICLUSTER_TEST_OPENPBS",),
+    "vm": ("ORANGEFS_PACKAGE",),
+}
+
 # The tests that need each entry of `prerequisites.PREREQUISITES`, besides those marked `requires`.
 REQUIRES = {
     "docker": ["e2e/*", "marker:e2e"],

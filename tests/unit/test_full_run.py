@@ -115,6 +115,13 @@ def test_change_invalidates_only_the_groups_that_depend_on_it(checkout):
     assert checkout.groups == {"Passed": "lint", "Not yet run": "contract, unit"}
 
 
+@pytest.mark.full
+def test_tests_that_have_never_passed_go_first_after_a_change(checkout):
+    checkout.run("--group=contract")
+    checkout.write({"src/product.py": "# new"})
+    assert checkout.run() == ["lint", "unit", "contract"]
+
+
 def test_only_the_files_that_have_failed_or_changed_run_again(checkout):
     def rerun(**options):
         checkout.run("--group=contract", **options)
