@@ -201,7 +201,8 @@ class Init(Command):
             except ElastiClusterError as error:
                 error.message = re.sub(rf"{re.escape(str(draft))}(:\d+)?", "new template", error.message)
                 advice = "No template was written. To change a setting, add `--set KEY=VALUE`."
-                if "\nautoscaler=managed\n" in text:
+                is_unrelated = isinstance(error, ConfigurationError) and "autoscaler" not in error.message
+                if "\nautoscaler=managed\n" in text and not is_unrelated:
                     advice += " To run the autoscaler yourself, add `--set autoscaler=manual`."
                 error.hint = f"{error.hint}\n{advice}".strip()
                 raise

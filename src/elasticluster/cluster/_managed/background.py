@@ -32,6 +32,7 @@ class _LocalLoop(ManagedLoop):
 
 def main() -> None:
     """Run the process. Standard output is a pipe to the caller until the start has succeeded or failed."""
+    sys.argv[0] = "autoscaler"  # commands that wait for its lock show this, instead of this file's path
     request = json.load(sys.stdin)
     with open(os.dup(1), "w", encoding="utf-8") as caller:  # noqa: PTH123 - a descriptor
         os.dup2(2, 1)

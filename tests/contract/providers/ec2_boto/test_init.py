@@ -167,3 +167,4 @@ def test_max_workers_option_enables_autoscaler_on_a_large_enough_frontend(init, 
     kinds = make_creator(init.home / ".elasticluster/config").load_template("grid").kinds
     assert (kinds["frontend"].spec.flavor, kinds["compute"].spec.flavor) == ("t3.small", "t3.nano")
     assert "--max-workers" in init.fail(2, "aws", "--max-workers=0")
+    assert "autoscaler" not in init.fail(78, "aws", "--max-workers=3", "--set=global_var_common_guests=typo")
