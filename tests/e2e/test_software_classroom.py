@@ -221,9 +221,10 @@ def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classr
 def test_files_are_handed_out_and_collected_as_documented(classroom):
     hand_out, collect = (block.text for block in blocks_of(ROOT / "docs/teaching.md")[-2:])
     classroom.ssh("mkdir week1 && echo question >week1/task")
-    classroom.ssh("set -e\n" + hand_out.partition("elasticluster ssh physics\n")[2])
+    classroom.ssh("set -e\n" + hand_out.partition("remaining lines there\n")[2])
     classroom.ssh("sudo -iu jg sh -c 'echo answer >>week1/task'")
     command = shlex.split(collect)[4]
+    assert "debian/" not in classroom.ssh(f"{command} | tar -tz")
     assert classroom.ssh(f"{command} | tar -xzO jg/week1/task jg2/week1/task").split() == [
         *("question", "answer", "question")
     ]
