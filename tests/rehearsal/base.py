@@ -12,7 +12,6 @@ import json
 import os
 import shutil
 import signal
-import subprocess
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass, field
@@ -21,6 +20,7 @@ from typing import Any, ClassVar
 
 from tests.clouds.ec2.listing import everything, list_identities
 from tests.clouds.ec2.virtual.server import VirtualEc2
+from tests.harness.tree import Tree
 from tests.rehearsal.client import ROOT, Client
 from tests.support.docs.blocks import blocks_of
 
@@ -37,13 +37,13 @@ class Progress:
     """What has happened so far.
 
     Attributes:
-        commits: the commit of each attempt. A rehearsal has passed in one piece if there is only one.
+        versions: the digest of the code at each attempt.
         passed: the names of the steps that have passed.
         seconds: the time spent on each step, including failed attempts.
         notes: values that later steps need.
     """
 
-    commits: list[str] = field(default_factory=list)
+    versions: list[str] = field(default_factory=list)
     passed: list[str] = field(default_factory=list)
     seconds: dict[str, float] = field(default_factory=dict)
     notes: dict[str, Any] = field(default_factory=dict)
@@ -64,10 +64,10 @@ class Rehearsal:
 
     @property
     def is_continued(self) -> bool:
-        return len(self.progress.commits) > 1
+        return len(self.progress.versions) > 1
 
-    def perform(self) -> None:
-        """Run the steps that have not passed. If all have, start again."""
+    def perform(self) -> bool:
+        """Run the steps that have not passed, or start again. Return whether all have passed on this code."""
         STATE.mkdir(parents=True, exist_ok=True)
         with (STATE / f"{self.name}.lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -82,6 +82,7 @@ class Rehearsal:
             except BaseException as error:
                 error.add_note(f"Run it again to continue. To start over, delete {self.directory}.")
                 raise
+        return len({*self.progress.versions}) == 1
 
     @contextlib.contextmanager
     def provide_services(self) -> Iterator[None]:
@@ -122,9 +123,7 @@ class Rehearsal:
             shutil.rmtree(self.directory)
             self.progress = Progress()
         self.directory.mkdir(exist_ok=True)
-        describe = ["git", "describe", "--always", "--dirty", "--exclude=*"]
-        commit = subprocess.run(describe, cwd=ROOT, capture_output=True, text=True, check=False).stdout
-        self.progress.commits.append(commit.strip())
+        self.progress.versions.append(Tree.read(ROOT).code)
 
     def _run_step(self, name: str, step: Callable[[], None]) -> None:
         print(time.strftime("%T"), self.name, name, flush=True)  # noqa: T201
