@@ -133,7 +133,7 @@ def test_stop_command_keeps_an_unrelated_container_even_if_a_legacy_record_lists
     user.ok("list-templates")
     folder = user.home / ".elasticluster/storage"
     folder.mkdir(exist_ok=True)
-    machine = engine.containers.create(engine.images.list()[0].id, command=["true"])
+    machine = engine.containers.create(engine.images.list("elasticluster/node")[0].id, command=["true"])
     try:
         node = {"name": "frontend001", "instance_id": machine.id, "ips": ["192.0.2.1"], "kind": "frontend"}
         stored = {"name": "older", "template": "slurm", "nodes": {"frontend": [node]}}

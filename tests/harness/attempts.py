@@ -2,7 +2,7 @@
 
 Each attempt has a directory ``build/full/GROUP/NUMBER`` with these files:
 
-- ``attempt.json``: the tested tree, the conditions and, unless the attempt was interrupted, the exit code;
+- ``attempt.json``: the tested tree, the conditions, the files and, unless it was interrupted, the result;
 - ``events.jsonl``: see `recorder`;
 - ``log``: the output.
 """
@@ -15,7 +15,6 @@ import os
 import platform
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import groupby
 from pathlib import Path
 
 from tests.harness.levels import INPUTS, READ_EVERY_DOCUMENT, READ_EVERY_TEST
@@ -36,10 +35,11 @@ def describe_conditions(group: str, requires: Collection[str], without: Collecti
 
 @dataclass
 class Attempt:
-    """One run of a group's remaining test files.
+    """One run of some of a group's test files.
 
     Attributes:
         exit_code: None if the attempt was interrupted.
+        has_residue: whether it left processes or temporary files behind.
         outcomes: of the tests that ended, by node ID.
         reasons: why tests were skipped.
         read: the documents that the test process opened.
@@ -48,10 +48,16 @@ class Attempt:
     directory: Path
     tree: Tree
     conditions: list[str]
+    files: list[str] = field(default_factory=list)
     exit_code: int | None = None
+    has_residue: bool = False
     outcomes: dict[str, str] = field(default_factory=dict)
     reasons: dict[str, str] = field(default_factory=dict)
     read: set[str] = field(default_factory=set)
+
+    @property
+    def group(self) -> str:
+        return self.directory.parent.name
 
     @property
     def log(self) -> Path:
@@ -63,18 +69,23 @@ class Attempt:
 
     @property
     def failed_outside_tests(self) -> bool:
-        return bool(self.exit_code) and FAILED not in self.outcomes.values()
+        return self.has_residue or (bool(self.exit_code) and not self.failed_files)
+
+    @property
+    def failed_files(self) -> set[str]:
+        return {get_file(test) for test, outcome in self.outcomes.items() if outcome == FAILED}
 
     @classmethod
-    def begin(cls, parent: Path, tree: Tree, conditions: list[str]) -> Attempt:
+    def begin(cls, parent: Path, tree: Tree, conditions: list[str], files: list[str]) -> Attempt:
         number = max((int(path.name) for path in _list_directories(parent)), default=0) + 1
-        attempt = cls(parent / str(number), tree, conditions)
+        attempt = cls(parent / str(number), tree, conditions, files)
         attempt.directory.mkdir(parents=True)
         attempt.save()
         return attempt
 
     def save(self) -> None:
-        fields = {"tree": vars(self.tree), "conditions": self.conditions, "exit_code": self.exit_code}
+        fields = {name: getattr(self, name) for name in ("conditions", "files", "exit_code", "has_residue")}
+        fields["tree"] = vars(self.tree)
         write_atomically(self.directory / "attempt.json", json.dumps(fields, indent=1))
 
     def read_events(self) -> None:
@@ -96,57 +107,59 @@ class Attempt:
             self.outcomes[running] = FAILED
 
     def applies_to(self, tree: Tree, conditions: list[str]) -> bool:
-        group = self.directory.parent.name
         then, now = self.tree.documents, tree.documents
-        read = {*then, *now} if group in READ_EVERY_DOCUMENT else self.read
+        read = {*then, *now} if self.group in READ_EVERY_DOCUMENT else self.read
         return (
             (self.tree.code, self.conditions) == (tree.code, conditions)
             and all(then.get(name) == now.get(name) for name in read)
-            and (group not in READ_EVERY_TEST or self.tree.tests == tree.tests)
+            and (self.group not in READ_EVERY_TEST or self.tree.tests == tree.tests)
         )
 
 
 class Group:
     """A group's results on the current tree.
 
-    A test file is the unit, because its tests may be consecutive steps. It takes its result from the last
-    attempt in which it failed or ran to its end, so an interruption does not hide an earlier failure.
+    A test file is the unit, because its tests may be consecutive steps. Its result is that of the last
+    attempt that ended or in which it failed. An interrupted attempt has had no check for leftovers, so it
+    passes nothing, and it does not hide an earlier failure.
 
     Args:
         attempts: those that apply to the tree, oldest first.
 
     Attributes:
+        sources: the attempt that counts, by file.
         outcomes: of each test, by node ID.
-        sources: the attempt from which each test has its outcome.
-        fault: the last attempt that ended, if it failed outside its tests.
+        faults: the logs of the attempts that count and have failed outside their tests.
     """
 
     def __init__(self, name: str, tests: Collection[str], attempts: Sequence[Attempt], tree: Tree) -> None:
         self.name, self._attempts, self._tree = name, attempts, tree
-        self._ended = [attempt for attempt in attempts if attempt.exit_code is not None]
-        self.fault = next((attempt for attempt in self._ended[-1:] if attempt.failed_outside_tests), None)
-        self.sources: dict[str, Attempt] = {}
-        for file, group in groupby(sorted(tests, key=get_file), get_file):
-            members = [*group]
-            for attempt in self._list_attempts(file):
-                found = {attempt.outcomes.get(test) for test in members}
-                if FAILED in found or not (None in found or attempt.failed_outside_tests):
-                    self.sources |= dict.fromkeys(members, attempt)
-        self.outcomes = {
-            test: self.sources[test].outcomes.get(test, NOT_RUN) if test in self.sources else NOT_RUN
-            for test in tests
+        self._files = [*dict.fromkeys(map(get_file, tests))] or [name]  # the static checks have no tests
+        self.sources = {
+            file: attempt
+            for file in self._files
+            for attempt in self._list_attempts(file)
+            if attempt.exit_code is not None or file in attempt.failed_files
         }
+        self.outcomes = dict.fromkeys(tests, NOT_RUN)
+        for test in tests:
+            if source := self.sources.get(get_file(test)):
+                self.outcomes[test] = source.outcomes.get(test, NOT_RUN)
+        self.faults = sorted({one.log for one in self.sources.values() if one.failed_outside_tests})
 
     @property
     def outcome(self) -> str:
-        found = {*self.outcomes.values()} or {PASSED if self._ended else NOT_RUN}
-        if self.fault:
+        found = {*self.outcomes.values()}
+        if self.faults or FAILED in found:
             return FAILED
-        return next(outcome for outcome in (FAILED, NOT_RUN, PASSED, SKIPPED) if outcome in found)
+        if self.list_remaining_files():
+            return NOT_RUN
+        return SKIPPED if found == {SKIPPED} else PASSED
 
     def list_remaining_files(self) -> list[str]:
-        tests = (test for test, outcome in self.outcomes.items() if outcome in (FAILED, NOT_RUN))
-        return [*dict.fromkeys(map(get_file, tests))]
+        unfinished = {get_file(test) for test, found in self.outcomes.items() if found in (FAILED, NOT_RUN)}
+        passed = {file for file, one in self.sources.items() if not one.failed_outside_tests} - unfinished
+        return [file for file in self._files if file not in passed]
 
     def find_flaky(self) -> dict[str, Path]:
         """Return the tests that passed only on a rerun, each with the log of its last failure."""
@@ -162,7 +175,8 @@ class Group:
         return flaky
 
     def _list_attempts(self, file: str) -> list[Attempt]:
-        return [one for one in self._attempts if one.tree.tests.get(file) == self._tree.tests.get(file)]
+        digest = self._tree.tests.get(file)
+        return [one for one in self._attempts if file in one.files and one.tree.tests.get(file) == digest]
 
 
 def get_file(test: str) -> str:

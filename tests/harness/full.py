@@ -1,5 +1,5 @@
 # ruff: noqa: T201 - a program
-"""Run the groups of the full level that have not passed on this tree. Use `scripts/test --full`."""
+"""Run the tests of the full level that have not passed on this tree. Use `scripts/test --full`."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
+from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
 from typing import IO
 
 from tests.harness.attempts import (
     FAILED,
-    NOT_RUN,
     PASSED,
     SKIPPED,
     Attempt,
@@ -47,13 +48,31 @@ class StoppedError(Exception):
         self.exit_code = exit_code
 
 
+@dataclass(frozen=True, order=True, kw_only=True)
+class Batch:
+    """The test files for one process. Batches start in the order of these fields.
+
+    Attributes:
+        has_failed: on this tree. Such batches go last, or repeated interruptions could starve the others.
+        is_light: whether it boots no virtual machines. Those take longest, and run one batch at a time.
+        has_passed_before: on any tree. The others are likelier to need a fix, which invalidates every result.
+    """
+
+    has_failed: bool
+    is_light: bool
+    has_passed_before: bool
+    level: int
+    group: str
+    files: list[str]
+
+
 class FullRun:
-    """Runs each group in its own process, so that its result depends on no other group.
+    """Runs each batch in its own process, so that its result depends on no other batch.
 
     Args:
         lock: an open file that the children inherit, so that an orphaned one excludes a new run.
         without: the prerequisites to do without.
-        slots: how many groups run at once. At most one of them boots virtual machines.
+        slots: how many batches run at once.
     """
 
     def __init__(self, lock: IO[str], without: Sequence[str], slots: int) -> None:
@@ -64,8 +83,6 @@ class FullRun:
         self._plan = {STATIC_CHECKS: {}, **_collect()}
         needs = {name: {*chain(*tests.values())} for name, tests in self._plan.items()}
         self._conditions = {name: describe_conditions(name, needs[name], without) for name in needs}
-        self._heavy = {name for name in needs if "qemu" in needs[name]}
-        self._unproven = {name: _find_unproven(name, tests) for name, tests in self._plan.items()}
 
     def run(self, names: Sequence[str], temporary: Path) -> bool:
         """Run the named groups or all of them, print the summary, and return whether they have passed."""
@@ -73,8 +90,7 @@ class FullRun:
             signal.signal(number, self._interrupt)
         try:
             selected = [group for group in self._summarize() if group.name in names or not names]
-            remaining = [group for group in selected if group.outcome in (FAILED, NOT_RUN)]
-            self._run_groups(sorted(remaining, key=self._rank), temporary)
+            self._run_batches(sorted(chain(*map(self._split, selected))), temporary)
         finally:
             groups = self._summarize()
             print(f"\n{(STATE / 'summary.txt').read_text()}\nThis summary is in {STATE / 'summary.txt'}.")
@@ -93,29 +109,36 @@ class FullRun:
         write_atomically(STATE / "summary.txt", format_summary(groups, tree))
         return groups
 
-    def _rank(self, group: Group) -> tuple[int, ...]:
-        level = LEVELS[0] if group.name == STATIC_CHECKS else get_lowest_level(group.name)
-        return (
-            group.outcome == FAILED,  # or repeated interruptions could starve the other groups
-            group.name not in self._heavy,  # virtual machines take longest
-            group.name != STATIC_CHECKS and not self._unproven[group.name],
-            LEVELS.index(level),
-        )
+    def _split(self, group: Group) -> Iterator[Batch]:
+        """Give each file that uses Docker its own batch, so that an interruption loses little."""
+        tests, remaining = self._plan[group.name], group.list_remaining_files()
+        needs: dict[str, set[str]] = defaultdict(set)
+        for test, names in tests.items():
+            needs[get_file(test)].update(names)
+        quick = [file for file in remaining if "docker" not in needs[file]]
+        unproven = _find_unproven(group.name, tests) if tests else {*remaining}
+        for files in filter(None, [quick, *([file] for file in remaining if file not in quick)]):
+            yield Batch(
+                has_failed=any(file in group.sources for file in files),
+                is_light=not any("qemu" in needs[file] for file in files),
+                has_passed_before=unproven.isdisjoint(files),
+                level=LEVELS.index(get_lowest_level(group.name)) if tests else -1,
+                group=group.name,
+                files=files,
+            )
 
-    def _run_groups(self, waiting: list[Group], temporary: Path) -> None:
-        running: dict[Future[None], str] = {}
+    def _run_batches(self, waiting: list[Batch], temporary: Path) -> None:
+        running: dict[Future[None], Batch] = {}
         with ThreadPoolExecutor(self._slots) as pool:
             try:
                 while waiting or running:
-                    excluded = self._heavy if self._heavy.intersection(running.values()) else ()
-                    group = next((group for group in waiting if group.name not in excluded), None)
-                    if group and len(running) < self._slots:
+                    all_light = all(batch.is_light for batch in running.values())
+                    batch = next((batch for batch in waiting if batch.is_light or all_light), None)
+                    if batch and len(running) < self._slots:
                         self._check_continuation()
-                        waiting.remove(group)
-                        attempt = Attempt.begin(STATE / group.name, self._tree, self._conditions[group.name])
-                        print(f"Running {group.name}; its log is {attempt.log}", flush=True)
-                        directory = temporary / str(len(waiting))
-                        running[pool.submit(self._run_group, group, attempt, directory)] = group.name
+                        waiting.remove(batch)
+                        attempt = self._begin(batch)
+                        running[pool.submit(self._finish, attempt, temporary / str(len(waiting)))] = batch
                         continue
                     for future in wait(running, return_when=FIRST_COMPLETED).done:
                         del running[future]
@@ -126,32 +149,37 @@ class FullRun:
                     self._interrupt(signal.SIGTERM, None)
                 raise
 
-    def _run_group(self, group: Group, attempt: Attempt, temporary: Path) -> None:
+    def _begin(self, batch: Batch) -> Attempt:
+        attempt = Attempt.begin(STATE / batch.group, self._tree, self._conditions[batch.group], batch.files)
+        print(f"Running {batch.group}; its log is {attempt.log}", flush=True)
+        return attempt
+
+    def _finish(self, attempt: Attempt, temporary: Path) -> None:
         temporary.mkdir()
         temporary.chmod(0o755)  # PostgreSQL runs as another user
-        exit_code = self._execute(self._build_command(group, attempt, temporary), attempt, temporary)
+        exit_code = self._execute(self._build_command(attempt, temporary), attempt, temporary)
         if exit_code == _ALL_SKIPPED:
             attempt.read_events()
             exit_code = 0 if attempt.outcomes else exit_code
-        residue = self._execute(["scripts/residue", str(temporary)], attempt, temporary)
-        attempt.exit_code = exit_code or residue
+        attempt.has_residue = bool(self._execute(["scripts/residue", str(temporary)], attempt, temporary))
+        attempt.exit_code = exit_code
         attempt.save()
-        if attempt.exit_code:
+        if attempt.exit_code or attempt.has_residue:
             print(*attempt.log.read_text(errors="replace").splitlines()[-_LOG_TAIL:], sep="\n", flush=True)
         else:
             shutil.rmtree(temporary, ignore_errors=True)
 
-    def _build_command(self, group: Group, attempt: Attempt, temporary: Path) -> list[str]:
-        if group.name == STATIC_CHECKS:
+    def _build_command(self, attempt: Attempt, temporary: Path) -> list[str]:
+        if attempt.group == STATIC_CHECKS:
             return ["scripts/lint"]
         return [
             *_PYTEST,
             *("-v", "--durations=15", "--report-at-once"),
-            *(f"--group={group.name}", f"--basetemp={temporary}/run"),
+            *(f"--group={attempt.group}", f"--basetemp={temporary}/run"),
             f"--write-events={attempt.events}",
             f"--junitxml={attempt.directory}/junit.xml",
             *(f"--without={name}" for name in self._without),
-            *sorted(group.list_remaining_files(), key=lambda file: file not in self._unproven[group.name]),
+            *attempt.files,
         ]
 
     def _execute(self, command: list[str], attempt: Attempt, temporary: Path) -> int:
@@ -197,10 +225,7 @@ def _collect() -> dict[str, dict[str, list[str]]]:
 
 
 def _find_unproven(group: str, tests: Iterable[str]) -> set[str]:
-    """Return the files with a test that has not passed on any tree.
-
-    They go first, because they are the likeliest to need a fix, which invalidates every other result.
-    """
+    """Return the files with a test that has not passed on any tree."""
     ended = (attempt.outcomes.items() for attempt in load_attempts(STATE / group))
     proven = {test for test, outcome in chain(*ended) if outcome != FAILED}
     return {get_file(test) for test in tests if test not in proven}
@@ -212,7 +237,7 @@ def main() -> int:
     parser.add_argument("temporary", type=Path, help="an empty directory with a short path")
     parser.add_argument("--group", help="run only these groups", **names)
     parser.add_argument("--without", help="skip the tests that need these prerequisites", **names)
-    parser.add_argument("--slots", type=int, default=3, help="how many groups run at once")
+    parser.add_argument("--slots", type=int, default=3, help="how many processes run tests at once")
     options = parser.parse_args()
     STATE.mkdir(parents=True, exist_ok=True)
     with (STATE / "lock").open("w") as lock:

@@ -10,7 +10,7 @@ import time
 from collections import Counter
 from collections.abc import Sequence
 
-from tests.harness.attempts import FAILED, OUTCOMES, PASSED, SKIPPED, Group
+from tests.harness.attempts import FAILED, OUTCOMES, PASSED, SKIPPED, Group, get_file
 from tests.harness.tree import Tree
 
 
@@ -25,8 +25,12 @@ def format_summary(groups: Sequence[Group], tree: Tree) -> str:
         lines.append(f"{group.name:<12}" + "".join(f"{counts[outcome]:13}" for outcome in OUTCOMES))
     sections = {
         "Failed:": [
-            *(f"{group.name} (log: {group.fault.log})" for group in groups if group.fault),
-            *(f"{test} (log: {one.sources[test].log})" for one in groups for test in _select(one, FAILED)),
+            *(f"{group.name} (log: {log})" for group in groups for log in group.faults),
+            *(
+                f"{test} (log: {group.sources[get_file(test)].log})"
+                for group in groups
+                for test in _select(group, FAILED)
+            ),
         ],
         "Skipped tests:": [
             f"{test}: {reason}" for group in groups for test, reason in _explain_skips(group).items()
@@ -46,6 +50,7 @@ def format_result(groups: Sequence[Group], tree: Tree) -> str:
         "date": time.strftime("%Y-%m-%d"),
         "commit": _describe_commit(),
         "code": tree.code,
+        "tests": tree.digest_tests(),
         "python": platform.python_version(),
         "system": platform.platform(),
         "summary": Counter(outcome for group in groups for outcome in group.outcomes.values()),
@@ -67,7 +72,7 @@ def _select(group: Group, wanted: str) -> list[str]:
 
 
 def _explain_skips(group: Group) -> dict[str, str]:
-    return {test: group.sources[test].reasons[test] for test in _select(group, SKIPPED)}
+    return {test: group.sources[get_file(test)].reasons[test] for test in _select(group, SKIPPED)}
 
 
 def _describe_commit() -> str:

@@ -38,6 +38,9 @@ class Tree:
         tests = {name: files.pop(name) for name in sorted(files) if fnmatchcase(name, _TEST_FILES)}
         return cls(_digest(repr(sorted(files.items())).encode()), documents, tests)
 
+    def digest_tests(self) -> str:
+        return _digest(repr(sorted(self.tests.items())).encode())
+
 
 def _list_files(root: Path) -> Iterator[Path]:
     def keep(name: str) -> bool:

@@ -139,11 +139,12 @@ def test_only_the_files_that_have_failed_or_changed_run_again(checkout):
 
 
 @pytest.mark.full
-def test_groups_run_at_once_unless_both_boot_virtual_machines(checkout):
-    boot = "import pytest\n@pytest.mark.requires('qemu')\ndef test_boot(): pass"
-    checkout.write({"tests/contract/test_vm.py": boot, "tests/released/test_vm.py": boot})
+def test_files_with_virtual_machines_go_first_but_one_at_a_time(checkout):
+    boot = "import pytest\n@pytest.mark.requires('docker', 'qemu')\ndef test_boot(): pass"
+    checkout.write({"tests/released/test_one.py": boot, "tests/released/test_two.py": boot})
     checkout.slots = 3
-    assert checkout.run("--without=qemu")[:3] == ["contract", "lint", "unit"]
+    started = checkout.run("--without=qemu")
+    assert (started[:3], started.count("released")) == (["released", "lint", "contract"], 2)
     assert checkout.groups == {"Passed": "lint, contract, unit", "Skipped": "released"}
 
 
@@ -172,11 +173,23 @@ def test_group_does_not_pass_if_it_leaves_files_or_skips_every_test(checkout):
 
 
 @pytest.mark.full
+@pytest.mark.parametrize("end", ["assert False", "os.kill(os.getppid(), signal.SIGTERM); time.sleep(200)"])
+def test_failure_or_interruption_does_not_hide_what_an_earlier_file_left_behind(checkout, end):
+    leave = "open(os.environ['TMPDIR'] + '/elasticluster-left', 'w').close()"
+    checkout.write({"tests/contract/test_0.py": f"import os\ndef test_leak(): {leave}", "build/first": end})
+    checkout.run("--group=contract", exit_code=1 if "False" in end else 143)
+    checkout.run("--group=contract", exit_code=1)
+    assert checkout.groups["Failed"] == "contract"
+
+
+@pytest.mark.full
 def test_run_stops_if_the_code_changes_and_the_result_does_not_count(checkout):
     checkout.write({"build/first": "pathlib.Path('src/product.py').write_text('# new')"})
     assert checkout.run(exit_code=1) == ["lint", "contract"]
     assert "code changed" in checkout.output
     assert checkout.groups == {"Not yet run": "lint, contract, unit"}
+    checkout.write({"src/product.py": ""})
+    assert checkout.run() == ["unit", "contract"]
 
 
 @pytest.mark.full

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import hashlib
 import re
 import subprocess
@@ -51,8 +52,11 @@ def _select_pins(lock: Path, python: str) -> list[str]:
 
 @contextmanager
 def _serve(address: str, folder: Path, packages: tuple[str, ...], python: str = PYTHON) -> Iterator[str]:
-    if not folder.is_dir():
-        _fetch(folder, packages, python)
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with (CACHE / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.is_dir():
+            _fetch(folder, packages, python)
     with ThreadingHTTPServer((address, 0), partial(Quiet, directory=str(folder))) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://{address}:{server.server_port}/"
