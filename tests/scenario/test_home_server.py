@@ -1,5 +1,7 @@
 """The node that serves /home."""
 
+import os
+
 from tests.simulation.world import create_world
 
 
@@ -11,3 +13,16 @@ def test_login_node_serves_home_without_a_batch_system(tmp_path):
         }
         world.ok("start a")
         assert world.records()["a"].home_server == "frontend001"
+
+
+def test_misspelled_home_server_is_rejected_before_any_node_starts(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = "compute1"
+        for command in ("start a --dry-run", "start a"):
+            result = world.run(command)
+            assert (result.code, "not 'compute1'" in result.output) == (os.EX_CONFIG, True), result.output
+        assert world.records() == {}
+        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
+        world.ok("bake a")
+        world.ok("start a")
+        assert world.records()["a"].home_server == "compute001"

@@ -106,7 +106,7 @@ class Nodes:
         self._on_call()
         cluster = job.cluster
         if not self.setup_fails:
-            self.homes.add(cluster.node(cluster.home_server).instance_id)
+            self.homes.update(node.instance_id for node in cluster.nodes if node.name == cluster.home_server)
             self.mounts[cluster.name] = {*job.volumes}
         failing = {node.name: "no such package" for node in cluster.nodes if self.setup_fails}
         result = FakeSetup(failing=failing | dict.fromkeys(self.broken, "no such package")).setup(job, tell)

@@ -10,6 +10,7 @@ import posixpath
 import re
 from collections.abc import Callable, Iterator, Mapping
 
+from elasticluster._util.parsing import quote
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
@@ -28,13 +29,17 @@ def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
     ``common_home_server`` takes precedence over the server stored at the first setup. If neither is set,
     a server is chosen.
     """
-    configured = {
-        str(variables[_VARIABLE]) for variables in settings.kind_vars.values() if _VARIABLE in variables
-    }
-    if len(configured) == 1:
-        return configured.pop()
+    if (configured := _read_variable(settings)) is not None:
+        return configured
     stored = cluster.home_server
     return stored if stored is not None else _choose_home_server(settings, cluster)
+
+
+def _read_variable(settings: Settings) -> str | None:
+    values = {
+        str(variables[_VARIABLE]) for variables in settings.kind_vars.values() if _VARIABLE in variables
+    }
+    return values.pop() if len(values) == 1 else None
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -61,9 +66,15 @@ def _find_first_member(settings: Settings, cluster: ClusterRecord, group: str) -
 
 
 def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
-    server = cluster.home_server and find_home_server(settings, cluster)
-    if server and cluster.nodes and not any(node.name == server and node.staying for node in cluster.nodes):
-        yield f"node '{server}' serves /home and cannot be removed"
+    names = [node.name for node in cluster.nodes if node.staying]
+    if cluster.home_server:
+        server = find_home_server(settings, cluster)
+        if server and cluster.nodes and server not in names:
+            yield f"node '{server}' serves /home and cannot be removed"
+    elif cluster.home_server is None and names and not cluster.bake:  # the first setup stores the name
+        server = _read_variable(settings) or ""
+        if server and server not in names and not is_template(server):
+            yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
 
 
 def is_home_on_nfs(variables: Mapping[str, Json], facts: Mapping[str, Json]) -> bool:
