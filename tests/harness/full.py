@@ -38,6 +38,7 @@ STATE = Path("build/full")
 _PYTEST = (sys.executable, "-m", "pytest", "-p", "tests.harness.recorder", "--level=full")
 _ALL_SKIPPED = 5  # pytest's exit code; see `summary`
 _LOG_TAIL = 30  # lines
+_BATCH_FILES = 12
 
 
 class StoppedError(Exception):
@@ -110,14 +111,16 @@ class FullRun:
         return groups
 
     def _split(self, group: Group) -> Iterator[Batch]:
-        """Give each file that uses Docker its own batch, so that an interruption loses little."""
+        """Keep batches short, so that an interruption loses little. A file that uses Docker runs alone."""
         tests, remaining = self._plan[group.name], group.list_remaining_files()
         needs: dict[str, set[str]] = defaultdict(set)
         for test, names in tests.items():
             needs[get_file(test)].update(names)
-        quick = [file for file in remaining if "docker" not in needs[file]]
         unproven = _find_unproven(group.name, tests) if tests else {*remaining}
-        for files in filter(None, [quick, *([file] for file in remaining if file not in quick)]):
+        slow = [file for file in remaining if "docker" in needs[file]]
+        quick = sorted({*remaining} - {*slow}, key=lambda file: (file not in unproven, file))
+        chunks = [quick[start : start + _BATCH_FILES] for start in range(0, len(quick), _BATCH_FILES)]
+        for files in chunks + [[file] for file in slow]:
             yield Batch(
                 has_failed=any(file in group.sources for file in files),
                 is_light=not any("qemu" in needs[file] for file in files),
