@@ -4,6 +4,7 @@ import pytest
 from botocore.exceptions import ClientError
 from tests.clouds.ec2.cloud import ACCOUNT
 from tests.clouds.ec2.second_opinion import decide, find_disagreements, read_checks, vary
+from tests.clouds.ec2.server import Ec2Server
 from tests.support.providers.ec2_clusters import public_key
 from tests.support.providers.ec2_managed import Managed, create_profile, follow_hint, read_documented_policy
 
@@ -15,6 +16,13 @@ pytestmark = [pytest.mark.full, pytest.mark.requires("npm", "registry")]
 FAST = {"flavor": "c5n.18xlarge", "fast_network": True, "image_id": "ubuntu/images/*-amd64-server-*"}
 RESERVATION = {"instanceType": "c5n.18xlarge", "availabilityZone": "us-east-1b"}
 KEY = f"arn:aws:kms:us-east-1:{ACCOUNT}:key/1234abcd-12ab-34cd-56ef-1234567890ab"
+
+
+@pytest.fixture
+def ec2():
+    """Run a separate server, because the shared one is in a network namespace without the registry."""
+    with Ec2Server() as server:
+        yield server
 
 
 def use_own_roles(managed):
