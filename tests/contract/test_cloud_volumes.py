@@ -10,7 +10,7 @@ from tests.support.providers.clouds_under_test import CloudUnderTest, on
 from tests.support.providers.orders import TIMEOUT, Orders
 
 from elasticluster.engine.ports import CloudProvider
-from elasticluster.exceptions import InstanceError
+from elasticluster.exceptions import InstanceError, InstanceNotFoundError
 from elasticluster.model import Volume, VolumeSpec
 
 pytestmark = pytest.mark.integration
@@ -56,6 +56,8 @@ def test_volume_is_created_once_and_outlives_instances(
     provider.release(order.uuid)
     order.wait_for_ids(provider, [])
     wait_until_free(provider)
+    with pytest.raises(InstanceNotFoundError, match=machine.id):
+        provider.ensure_volume(SPEC, OWNER, machine.id)
     second = orders.new(names=("worker001",))
     (other,) = second.bring_up(provider)
     again = provider.ensure_volume(SPEC, OWNER, other.id)

@@ -11,7 +11,7 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.engine.volumes.attach import select_volume
 from elasticluster.engine.volumes.filesystems import BLANK
 from elasticluster.exceptions import CloudProviderError, InstanceError, InstanceNotFoundError
-from elasticluster.model import NodeRecord, NodeSpec, Volume, VolumeSpec, VolumeStatus
+from elasticluster.model import InstanceState, NodeRecord, NodeSpec, Volume, VolumeSpec, VolumeStatus
 from elasticluster.naming import new_uuid, object_name
 from elasticluster.providers.common.connection import CloudClient
 from elasticluster.providers.common.instances import InstanceTracker, Machine
@@ -76,7 +76,7 @@ class Volumes(ABC):
     def ensure(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         """Attach an owner's volume to an instance, creating it if necessary."""
         machine = next(iter(self._machines.look_up([instance_id])), None)
-        if machine is None:
+        if machine is None or machine.state is InstanceState.TERMINATED:
             raise InstanceNotFoundError(f"Instance '{instance_id}' for volume '{spec.name}' not found.")
         # An interrupted command may have created it a moment ago.
         if not self._cloud.wait_until(lambda: self._find(spec.name, owner) is not None, self._lag):
