@@ -15,6 +15,7 @@ import os
 import platform
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import chain
 from pathlib import Path
 
 from tests.harness.levels import INPUTS, READ_EVERY_DOCUMENT, READ_EVERY_TEST
@@ -48,7 +49,7 @@ class Attempt:
     directory: Path
     tree: Tree
     conditions: list[str]
-    files: list[str] = field(default_factory=list)
+    files: list[str]
     exit_code: int | None = None
     has_residue: bool = False
     outcomes: dict[str, str] = field(default_factory=dict)
@@ -169,7 +170,7 @@ class Group:
             for attempt in self._list_attempts(get_file(test))
             if (attempt.outcomes.get(test), outcome) == (FAILED, PASSED)
         }
-        for attempt in self._attempts:
+        for attempt in chain(*map(self._list_attempts, self._files)):
             if attempt.failed_outside_tests and self.outcome == PASSED:
                 flaky[f"{self.name}, outside its tests"] = attempt.log
         return flaky
@@ -184,9 +185,9 @@ def get_file(test: str) -> str:
 
 
 def load_attempts(parent: Path) -> Iterator[Attempt]:
-    """Yield a group's attempts, oldest first, except those that are truncated or in an older format."""
+    """Yield a group's attempts, oldest first, except those whose files are truncated."""
     for directory in sorted(_list_directories(parent), key=lambda path: int(path.name)):
-        with contextlib.suppress(OSError, TypeError, ValueError):
+        with contextlib.suppress(OSError, ValueError):
             fields = json.loads((directory / "attempt.json").read_text())
             attempt = Attempt(directory, Tree(**fields.pop("tree")), **fields)
             attempt.read_events()

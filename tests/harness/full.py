@@ -54,9 +54,10 @@ class Batch:
     """The test files for one process. Batches start in the order of these fields.
 
     Attributes:
-        has_failed: on this tree. Such batches go last, or repeated interruptions could starve the others.
-        is_light: whether it boots no virtual machines. Those take longest, and run one batch at a time.
-        has_passed_before: on any tree. The others are likelier to need a fix, which invalidates every result.
+        has_failed: whether it has failed on this tree. If so it goes last, so that a resumed run progresses.
+        is_light: whether it boots no virtual machines. Batches that do are slow, so they go first, in turn.
+        has_passed_before: whether it has passed on any tree. If not it goes early, because it is likelier to
+            need a fix, and a fix invalidates every result.
     """
 
     has_failed: bool

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Enables home.mount and waits until it is mounted. Prints "changed" if it was not.
-# Argument: yes if the unit file has just changed, so that an attempt in progress is for a former server.
+# Argument: yes if the unit file has just changed. A pending mount then uses the old server and is restarted.
 set -eu
 systemctl is-enabled --quiet home.mount && systemctl is-active --quiet home.mount || echo changed
 systemctl enable --quiet home.mount # this also reloads the unit file
