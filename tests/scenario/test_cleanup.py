@@ -30,8 +30,8 @@ from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.limits.ports import PowerOffEffect
 from elasticluster.engine.storage.ports import LocalDisks
 from elasticluster.engine.wait import SystemClock
-from elasticluster.exceptions import ClusterError, InstanceError, ReadinessError
-from elasticluster.model import Failure, InstanceState, Layer
+from elasticluster.exceptions import ClusterError, InstanceError, InstanceNotFoundError, ReadinessError
+from elasticluster.model import Failure, InstanceState, Layer, NodeState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 
@@ -407,6 +407,21 @@ def test_failed_resume_does_not_forget_that_nodes_stopped_unchecked(world, limit
     world._patch.setattr(MemoryProvider, "resume_instances", lambda _, ids: dict.fromkeys(ids, error))
     assert world.run("resume a").code
     assert_worker_is_kept(world)
+
+
+def test_instance_that_is_deleted_while_it_is_resumed_is_reported_as_gone_and_then_replaced(world):
+    world.ok("start a")
+    world.ok("pause --yes a")
+
+    def find_them_deleted(_provider, ids):
+        set_all(world, InstanceState.TERMINATED)
+        return dict.fromkeys(ids, InstanceNotFoundError("not found"))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(MemoryProvider, "resume_instances", find_them_deleted)
+        assert "is gone" in world.run("resume a").output
+    assert {node.state for node in get_record(world).nodes} == {NodeState.DOWN}
+    world.ok("start a")
 
 
 @pytest.mark.parametrize("state", [InstanceState.TERMINATED, InstanceState.STOPPED])

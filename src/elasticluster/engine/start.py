@@ -37,7 +37,7 @@ from elasticluster.engine.scaling.kinds import restore_floor
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.engine.volumes.attach import check_volumes
-from elasticluster.exceptions import CloudProviderError, ElastiClusterError
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError, InstanceNotFoundError
 from elasticluster.model import (
     ClusterRecord,
     Failure,
@@ -282,11 +282,14 @@ def _resume(operation: Operation, plan: StartPlan) -> Collection[str]:
     accepted = {name for name, instance in ids.items() if instance not in failures}
     operation.update(replace(operation.node(name), state=NodeState.CREATING) for name in accepted)
     for name, instance in ids.items():
-        if error := failures.get(instance):
+        node, error = operation.node(name), failures.get(instance)
+        if isinstance(error, InstanceNotFoundError):  # Google lists an instance being deleted as stopping
+            operation.update([replace(node, state=NodeState.DOWN, failure=missing_instance_failure(node))])
+        elif error:
             failure = Failure(
                 layer=Layer.BOOT, message=f"its instance {instance} could not be resumed: {error}"
             )
-            operation.update([replace(operation.node(name), state=NodeState.PAUSED, failure=failure)])
+            operation.update([replace(node, state=NodeState.PAUSED, failure=failure)])
             operation.warn(f"Instance {instance} could not be resumed: {error}")
     return accepted
 

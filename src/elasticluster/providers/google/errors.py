@@ -15,6 +15,7 @@ from elasticluster.exceptions import (
     CredentialsError,
     FlavorError,
     ImageError,
+    InstanceNotFoundError,
     QuotaError,
     SubnetError,
     ThrottledError,
@@ -77,6 +78,7 @@ TABLE = (
         CredentialsError,
         "Use a project ID from `gcloud projects list`.",
     ),
+    Translation(r"resource '[^']+/instances/[^/']+' was not found", InstanceNotFoundError),
     Translation(r"alreadyExists|RESOURCE_ALREADY_EXISTS", ExistsError),
     Translation(
         r"resourceInUse|RESOURCE_IN_USE", InUseError, "Delete the resources that depend on it, then retry."

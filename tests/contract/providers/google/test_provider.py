@@ -22,6 +22,7 @@ from elasticluster.exceptions import (
     CredentialsError,
     FlavorError,
     ImageError,
+    InstanceNotFoundError,
     QuotaError,
     SubnetError,
     ThrottledError,
@@ -238,6 +239,15 @@ def test_instances_are_paused_and_resumed_concurrently(cloud: Google, orders: Or
         (failed,) = change(ids)
         assert cloud.server.running == len(ids) - 1
         assert not change([failed])
+
+
+def test_instance_that_is_deleted_just_before_it_is_resumed_is_not_found(
+    cloud: Google, orders: Orders
+) -> None:
+    provider = cloud.provider()
+    (instance,) = orders.new(names=["n1"]).bring_up(provider)
+    del cloud.server.instances[instance.id]
+    assert isinstance(provider.resume_instances([instance.id])[instance.id], InstanceNotFoundError)
 
 
 def test_missing_credentials_suggest_the_login_command(
