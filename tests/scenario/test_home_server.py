@@ -4,6 +4,8 @@ import os
 
 from tests.simulation.world import create_world
 
+from elasticluster.providers import ansible_provider
+
 
 def test_login_node_serves_home_without_a_batch_system(tmp_path):
     with create_world("fake", tmp_path) as world:
@@ -26,3 +28,12 @@ def test_misspelled_home_server_is_rejected_before_any_node_starts(tmp_path):
         world.ok("bake a")
         world.ok("start a")
         assert world.records()["a"].home_server == "compute001"
+
+
+def test_unknown_home_server_is_ignored_where_the_cloud_shares_home(tmp_path, monkeypatch):
+    monkeypatch.setattr(ansible_provider, "_cloud_shares_home", lambda _cluster: True)
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = "nfs001"
+        world.ok("start a --dry-run")
+        world.config["setup/test"]["global_var_common_shared_home"] = "nfs"
+        assert "not 'nfs001'" in world.run("start a --dry-run").output

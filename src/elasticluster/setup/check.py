@@ -36,6 +36,7 @@ def _collect_problems(
     settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
 ) -> list[str]:
     results = [*_check_playbooks(settings), *_check_groups(settings, cluster), *_check_variables(settings)]
+    results += check_home_server(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += check_mount_points(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += find_account_problems(settings, cluster)
     results += find_port_problems(settings, cluster)
@@ -87,7 +88,6 @@ def _check_groups(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
         yield _check_fixed_membership(system, settings, cluster)
     yield from _check_batch_conflicts(settings, kinds)
     yield from _check_kind_names(settings, kinds)
-    yield from check_home_server(settings, cluster)
     for kind in cluster.elastic:
         if reason := next(_list_scaling_obstacles(settings, cluster, kind), ""):
             yield f"kind '{kind}' cannot be elastic, because {reason}: remove `{kind}_nodes_max`"

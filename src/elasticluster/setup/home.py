@@ -65,7 +65,9 @@ def _find_first_member(settings: Settings, cluster: ClusterRecord, group: str) -
     return next((node.name for node in cluster.nodes if node.staying and node.kind in kinds), "")
 
 
-def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
+def check_home_server(
+    settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
+) -> Iterator[str]:
     names = [node.name for node in cluster.nodes if node.staying]
     if cluster.home_server:
         server = find_home_server(settings, cluster)
@@ -73,7 +75,10 @@ def check_home_server(settings: Settings, cluster: ClusterRecord) -> Iterator[st
             yield f"node '{server}' serves /home and cannot be removed"
     elif cluster.home_server is None and names and not cluster.bake:  # the first setup stores the name
         server = _read_variable(settings) or ""
-        if server and server not in names and not is_template(server):
+        if not server or server in names or is_template(server):
+            return
+        wants_nfs = any(values.get("common_shared_home") == "nfs" for values in settings.kind_vars.values())
+        if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
             yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
 
 
