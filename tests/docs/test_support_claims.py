@@ -83,4 +83,7 @@ def test_named_tests_passed_in_the_saved_full_run_unless_they_are_opt_in():
     passed, skipped = ({test for group in groups for test in group[key]} for key in ("passed", "skipped"))
     for key, cell in list_tested_cells():
         accepted = passed | skipped if "opt-in" in cell else passed
-        assert {f"tests/e2e/{test}" for test in EVIDENCE[key]} <= accepted, key
+        assert {f"tests/e2e/{test}" for test in EVIDENCE[key]} <= accepted, (
+            key,
+            f"delete {RESULT} and rerun",
+        )

@@ -187,13 +187,15 @@ class FullRun:
         ]
 
     def _execute(self, command: list[str], attempt: Attempt, temporary: Path) -> int:
+        # A kept cluster would let steps that passed on other code count for this code.
+        environment = {name: value for name, value in os.environ.items() if name != "LIFECYCLE_KEEP"}
         with attempt.log.open("a") as log:
             child = subprocess.Popen(
                 command,
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                env=os.environ | {"TMPDIR": str(temporary)},
+                env=environment | {"TMPDIR": str(temporary)},
                 pass_fds=[self._lock.fileno()] if command[0] == sys.executable else [],
             )
         self._children.append(child)

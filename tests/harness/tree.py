@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -31,9 +31,12 @@ class Tree:
     tests: Mapping[str, str]
 
     @classmethod
-    def read(cls, root: Path) -> Tree:
-        files = {path.relative_to(root).as_posix(): _digest_file(path) for path in _list_files(root)}
-        files.pop(RESULT, None)
+    def read(cls, root: Path, only: Collection[str] | None = None) -> Tree:
+        """Read a tree. A test passes `only` the documents it needs, since it depends on each one it opens."""
+        paths = {path.relative_to(root).as_posix(): path for path in _list_files(root)}
+        paths.pop(RESULT, None)
+        unread = {name for name in paths if only is not None and is_document(name) and name not in only}
+        files = {name: _digest_file(path) for name, path in paths.items() if name not in unread}
         documents = {name: files.pop(name) for name in sorted(files) if is_document(name)}
         tests = {name: files.pop(name) for name in sorted(files) if fnmatchcase(name, _TEST_FILES)}
         return cls(_digest(repr(sorted(files.items())).encode()), documents, tests)

@@ -37,7 +37,7 @@ class Progress:
     """What has happened so far.
 
     Attributes:
-        versions: the digest of the code at each attempt.
+        versions: the digests of the code and the documents at each attempt.
         passed: the names of the steps that have passed.
         seconds: the time spent on each step, including failed attempts.
         notes: values that later steps need.
@@ -54,6 +54,7 @@ class Rehearsal:
 
     name: ClassVar[str]
     steps: ClassVar[tuple[str, ...]]
+    documents: ClassVar[tuple[str, ...]] = ("README.md", "docs/ec2.md")
 
     def __init__(self, image: Path) -> None:
         self.directory = STATE / self.name
@@ -123,7 +124,8 @@ class Rehearsal:
             shutil.rmtree(self.directory)
             self.progress = Progress()
         self.directory.mkdir(exist_ok=True)
-        self.progress.versions.append(Tree.read(ROOT).code)
+        tree = Tree.read(ROOT, only=self.documents)
+        self.progress.versions.append(" ".join([tree.code, *tree.documents.values()]))
 
     def _run_step(self, name: str, step: Callable[[], None]) -> None:
         print(time.strftime("%T"), self.name, name, flush=True)  # noqa: T201
