@@ -1,6 +1,7 @@
 """Runs whose scripts submit more jobs. The `check_*` functions share their caller's cluster."""
 
 import contextlib
+import re
 import signal
 import tempfile
 from dataclasses import dataclass
@@ -232,7 +233,8 @@ def check_job_submitted_with_a_cleared_environment_is_reported(user, cluster, sy
 until [ -e out.txt ]; do sleep 1; done"""
     done = user.run("run", "--on", cluster, *write_project(job=script))
     user.ssh("rm -r elsewhere", cluster)
-    assert (done.returncode, "may belong to this run" in done.stderr) == (0, True), done.stderr
+    assert done.returncode == 0, done.stderr
+    assert re.search(r"Follow-on job \d+ \(wrap\) ran in /home/debian/elsewhere,", done.stderr), done.stderr
 
 
 def check_unneeded_error_handler_is_no_failure(user, cluster, system):
