@@ -1,8 +1,10 @@
 #!/bin/bash
 #$ -notify
-# expect: warnings: 1
-trap 'echo warning >>count' USR2
+# expect: still running after the warning
+# Grid Engine itself may send the warning twice, so the script does not count the signals.
+trap ': >warned' USR2
 (trap '' USR2 && qdel "$JOB_ID" >/dev/null)
-until [ -e count ]; do sleep 0.2 || true; done 2>/dev/null
+until [ -e warned ]; do sleep 0.2 || true; done 2>/dev/null
+trap '' USR2
 sleep 3
-echo "warnings: $(wc -l <count)"
+echo "still running after the warning"
