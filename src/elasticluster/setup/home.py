@@ -77,7 +77,8 @@ def check_home_server(
         server = _read_variable(settings) or ""
         if not server or server in names or is_template(server):
             return
-        wants_nfs = any(values.get("common_shared_home") == "nfs" for values in settings.kind_vars.values())
+        kinds = settings.kind_vars.values()
+        wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)
         if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
             yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
 
