@@ -1,11 +1,12 @@
-"""A task that a running script may wait for in vain is reported once."""
+"""Follow-on jobs that cannot start, fail or run elsewhere are reported."""
 
 from types import SimpleNamespace
 
 import pytest
 
-from elasticluster.cluster._run.tasks import WaitingTasks
+from elasticluster.cluster._run.tasks import WaitingTasks, describe_failures, describe_outside
 from elasticluster.exceptions import ReadinessError
+from elasticluster.playbooks.run.follow_on import CERTAIN, POSSIBLE
 
 
 def watch(listings, *, elastic=False, state="blocked", explain=lambda: ""):
@@ -44,3 +45,22 @@ def test_script_that_occupies_the_only_cpu_learns_of_the_workflow_template():
 def test_queued_task_on_an_elastic_cluster_is_reported_only_if_no_worker_is_coming(explain, expected):
     messages = watch([{"stalled": ["2"]}] * 9, elastic=True, explain=explain)
     assert [text[-len(end) :] for text, end in zip(messages, expected, strict=True)] == expected
+
+
+def test_job_of_uncertain_origin_is_not_called_a_follow_on_job():
+    jobs = [{"id": "2", "origin": CERTAIN}, {"id": "3", "name": "plot", "origin": POSSIBLE}]
+    assert [*describe_failures([{**job, "error": "exit code 1"} for job in jobs])] == [
+        "Follow-on job 2 failed: exit code 1",
+        "Job 3 (plot), which may belong to this run, failed: exit code 1",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("describe", "first"), [(describe_failures, "failed: timeout"), (describe_outside, "may be missing")]
+)
+def test_jobs_after_the_tenth_share_one_warning(describe, first):
+    jobs = [{"id": str(number), "origin": CERTAIN, "error": "timeout"} for number in range(1, 13)]
+    *single, rest = describe(jobs)
+    assert len(single) == 10
+    assert first in single[0]
+    assert "jobs 11, 12" in rest
