@@ -30,6 +30,15 @@ def test_misspelled_home_server_is_rejected_before_any_node_starts(tmp_path):
         assert world.records()["a"].home_server == "compute001"
 
 
+def test_later_change_of_the_home_server_is_rejected_or_warned_about(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.ok("start a")
+        world.config["setup/test"]["global_var_common_home_server"] = "frontend1"
+        assert "expected frontend001, which serves /home, not 'frontend1'" in world.run("setup a").output
+        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
+        assert "the files in /home stay on frontend001" in world.ok("setup a")
+
+
 def test_unknown_home_server_is_ignored_where_the_cloud_shares_home(tmp_path, monkeypatch):
     monkeypatch.setattr(ansible_provider, "_cloud_shares_home", lambda _cluster: True)
     with create_world("fake", tmp_path) as world:

@@ -177,10 +177,16 @@ def _generate_secrets(operation: Operation) -> None:
 
 
 def _choose_home_server(operation: Operation, options: StartOptions) -> None:
-    if operation.cluster.home_server is None:
-        job = make_setup_job(operation.cluster, operation.context, options)
-        operation.cluster = replace(operation.cluster, home_server=operation.context.setup.home_server(job))
+    cluster, context = operation.cluster, operation.context
+    stored = cluster.home_server
+    if stored == "":
+        return
+    server = context.setup.home_server(make_setup_job(cluster, context, options))
+    if stored is None:
+        operation.cluster = replace(cluster, home_server=server)
         operation.save()
+    elif server not in ("", stored):
+        operation.warn(f"`common_home_server` is now {server}, but the files in /home stay on {stored}.")
 
 
 def _is_targeted(node: NodeRecord, joining: Collection[str]) -> bool:

@@ -71,8 +71,12 @@ def check_home_server(
     names = [node.name for node in cluster.nodes if node.staying]
     if cluster.home_server:
         server = find_home_server(settings, cluster)
-        if server and cluster.nodes and server not in names:
+        if not server or not cluster.nodes or server in names:
+            return
+        if server == cluster.home_server or cluster.node(server):
             yield f"node '{server}' serves /home and cannot be removed"
+        else:
+            yield f"{_VARIABLE}: expected {cluster.home_server}, which serves /home, not {quote(server)}"
     elif cluster.home_server is None and names and not cluster.bake:  # the first setup stores the name
         server = _read_variable(settings) or ""
         if not server or server in names or is_template(server):

@@ -82,6 +82,16 @@ def test_unlisted_mount_stays_until_the_next_boot_if_it_is_busy_or_in_memory(nod
     assert (warned, output.split()[-1]) == (["/home/memory", "/home/busy"], "result")
 
 
+def test_one_node_prepares_shared_volumes_even_if_the_unused_home_server_is_unknown(tmp_path):
+    facts = {"common_shared_home": "volume", "common_home_server": "nfs001"}
+    check = [
+        "common_volume_server in elasticluster.nodes",
+        "common_creates_homes == (inventory_hostname == common_volume_server)",
+    ]
+    done = play(tmp_path, {"ansible.builtin.set_fact": facts}, {"ansible.builtin.assert": {"that": check}})
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
 def test_server_creates_the_workers_mount_points_in_exported_directories(tmp_path):
     volume = tmp_path / "volume"
     lines = [f"nas:/a {path} nfs rw" for path in (volume / "a", tmp_path / "volume2/b")]

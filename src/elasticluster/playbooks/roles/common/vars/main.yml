@@ -91,7 +91,9 @@ common_needs_login_tools: >-
 common_home_address: "{{ elasticluster.nodes[common_home_server].private_ip | default(common_home_server, true) }}"
 common_volumes: "{{ elasticluster.volumes | default({}) }}"
 common_shared_volumes: "{{ common_volumes | difference(['/home']) | sort }}"
-common_volume_server: "{{ common_home_server or elasticluster.nodes | first }}"
+common_volume_server: >- # a /home that the cloud shares needs no server, so the name may be that of no node
+  {{ elasticluster.nodes | first if not common_home_server
+     or common_shared_home == "volume" and common_home_server not in elasticluster.nodes else common_home_server }}
 common_nfs_side: "{{ 'nfs_server' if inventory_hostname == common_home_server else 'nfs_client' }}"
 # The shared directories that are not network mounts on this node.
 common_exported_directories: >-
@@ -110,7 +112,7 @@ common_has_accounts: >-
 common_memory_limit: >-
   {{ common_user_memory or ("25%" if common_guests and ("jupyterhub" in group_names
      or elasticluster.nodes[inventory_hostname].kind == elasticluster.login_kind | default("")) else "none") }}
-common_creates_homes: "{{ common_shared_home == 'none' or inventory_hostname == (common_home_server or elasticluster.nodes | first) }}"
+common_creates_homes: "{{ common_shared_home == 'none' or inventory_hostname == common_volume_server }}"
 common_authorized_keys: >- # one line per key
   {{ dict(common_user_keys | zip(common_user_keys.values() | batch(1) | map("flatten") | map("join", common_newline))) }}
 common_newline: "\n"
