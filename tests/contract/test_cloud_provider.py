@@ -181,6 +181,19 @@ def test_pause_and_resume_report_each_unknown_instance(
     assert provider.resume_instances(cloud.nothing).keys() == set(cloud.nothing)
 
 
+@on("docker", "ec2", "google", "openstack", full=["openstack"])
+def test_instance_that_another_process_has_destroyed_cannot_be_resumed(
+    provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
+) -> None:
+    order = orders.new(names=["n1"])
+    ids = [instance.id for instance in order.bring_up(provider)]
+    other = cloud.provider()
+    order.wait_for_ids(other, ids)
+    assert not other.stop_instances(ids)
+    order.wait_for_ids(other, [])
+    assert [type(error) for error in provider.resume_instances(ids).values()] == [InstanceNotFoundError]
+
+
 def test_calls_with_empty_lists_do_nothing(provider: CloudProvider) -> None:
     assert not provider.stop_instances([])
     assert not provider.pause_instances([])

@@ -410,6 +410,7 @@ def test_failed_resume_does_not_forget_that_nodes_stopped_unchecked(world, limit
 
 
 def test_instance_that_is_deleted_while_it_is_resumed_is_reported_as_gone_and_then_replaced(world):
+    world.config["cluster/a"]["hourly_cost"] = 1
     world.ok("start a")
     world.ok("pause --yes a")
     deleted = {node.instance_id for node in get_record(world).nodes}
@@ -422,6 +423,7 @@ def test_instance_that_is_deleted_while_it_is_resumed_is_reported_as_gone_and_th
         patch.setattr(MemoryProvider, "resume_instances", find_them_deleted)
         assert "is gone" in world.run("resume a").output
     assert {node.state for node in get_record(world).nodes} == {NodeState.DOWN}
+    assert not get_record(world).ledger.meters
     world.ok("start a")
     replacements = {node.instance_id for node in get_record(world).nodes}
     assert len(replacements - deleted - {None}) == len(deleted)

@@ -5,12 +5,14 @@ import itertools
 import json
 
 import pytest
+from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.shortcuts import apply_shortcuts
 from tests.simulation.site import Site
 from tests.simulation.world import KILLED, create_world
 from tests.support.providers.clouds_under_test import params
 
 from elasticluster.engine.flavors import restore_flavor
+from elasticluster.exceptions import InstanceNotFoundError
 from elasticluster.model import Failure, InstanceState, Layer, ProbeResult
 from elasticluster.ssh.probe import ParamikoProber
 
@@ -129,6 +131,18 @@ def test_old_flavor_is_restored_if_the_new_one_cannot_start(site, monkeypatch, k
     assert read_flavors(site) == ["small", "small"]
     assert world.records()["a"].ready
     assert [meter.hourly for meter in world.records()["a"].ledger.meters.values()] == [1, 1]
+
+
+def test_instance_that_is_deleted_before_its_flavor_changes_is_reported_as_gone(site, monkeypatch):
+    def find_it_deleted(_provider, instance_id, _flavor):
+        del site.cloud.machines[instance_id]
+        raise InstanceNotFoundError("not found")
+
+    world = pause_and_edit(site)
+    monkeypatch.setattr(MemoryProvider, "change_flavor", find_it_deleted)
+    output = world.run("resume a --yes").output
+    assert ("is gone" in output, "Restoring" in output) == (True, False), output
+    assert not world.records()["a"].ledger.meters
 
 
 def test_change_is_not_forgotten_after_a_kill_while_the_old_flavor_is_restored(site, monkeypatch):

@@ -15,7 +15,7 @@ from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import FlavorChange, StartPlan, plan_start
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.exceptions import CloudProviderError
+from elasticluster.exceptions import CloudProviderError, InstanceNotFoundError
 from elasticluster.model import (
     ClusterRecord,
     Failure,
@@ -143,7 +143,8 @@ def start_on_new_flavor(
         resume_instance(context, change.instance)
     except CloudProviderError as error:
         store(change.old)
-        restore_flavor(context, name, change, error.message)
+        if not isinstance(error, InstanceNotFoundError):  # resuming it reports that it is gone
+            restore_flavor(context, name, change, error.message)
         return False
     return True
 

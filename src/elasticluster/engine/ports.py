@@ -134,7 +134,7 @@ class ComputeProvider(Protocol):
         """Restart stopped instances. Their addresses may change.
 
         Returns:
-            errors by instance ID.
+            errors by instance ID; ``InstanceNotFoundError`` for an instance that has been destroyed.
         """
 
     def list_resources(self, cluster: str | None = None) -> list[Resource]:

@@ -28,6 +28,7 @@ from elasticluster.engine.launch.preflight import run_preflight
 from elasticluster.engine.launch.reboot import reboot_survivors
 from elasticluster.engine.launch.rollback import delete_record, rollback
 from elasticluster.engine.limits.enforce import arm_timers, check_limits, commit_limits, preview_limits
+from elasticluster.engine.limits.ledger import cancel_meter
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
@@ -284,6 +285,7 @@ def _resume(operation: Operation, plan: StartPlan) -> Collection[str]:
     for name, instance in ids.items():
         node, error = operation.node(name), failures.get(instance)
         if isinstance(error, InstanceNotFoundError):  # Google lists an instance being deleted as stopping
+            operation.cluster = cancel_meter(operation.cluster, name)
             operation.update([replace(node, state=NodeState.DOWN, failure=missing_instance_failure(node))])
         elif error:
             failure = Failure(

@@ -313,6 +313,10 @@ def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     """StartInstances: validates IDs, takes time and needs quota and capacity for all (API Reference)."""
+    for item in cloud.backend(call.region).all_instances():
+        if item.id in call.listed("InstanceId") and item.state_code == TERMINATED:
+            message = f"The instance '{item.id}' is not in a state from which it can be started."
+            raise Refusal("IncorrectInstanceState", message)
     present = cloud.instances(call.region)
     stopped = [
         item for item in present if item.id in call.listed("InstanceId") and item.state_code == STOPPED

@@ -828,6 +828,8 @@ class GoogleServer:
         return self._operation(given, "stop")
 
     def _on_instances_start(self, given: Mapping[str, str], _body: Any) -> Any:
+        if self._instance(given)["status"] == "STOPPING":
+            raise RefusalError(400, "resourceNotReady", f"The resource '{given['instance']}' is not ready")
         self._instance(given)["status"] = "RUNNING"
         return self._operation(given, "start")
 

@@ -159,6 +159,11 @@ def stop_counting(cluster: ClusterRecord, names: Iterable[str], now: float) -> C
     return mark_settled(close_meters(cluster, ends), now) if ends else cluster
 
 
+def cancel_meter(cluster: ClusterRecord, name: str) -> ClusterRecord:
+    """Stop counting for a node whose instance never ran after its meter was opened."""
+    return close_meters(cluster, {node: since for node, since in get_starts(cluster).items() if node == name})
+
+
 def settle(cluster: ClusterRecord, now: float) -> ClusterRecord:
     """Stop counting for nodes that have been removed, or that failed to start.
 

@@ -149,6 +149,16 @@ class InstanceTracker:
         id_list = [*ids]
         return self._track_all(self._describe(None, id_list)) if id_list else []
 
+    def find_gone(self, ids: Sequence[str]) -> Failures:
+        """Return errors for the instances that no longer exist. If the lookup fails, there are none."""
+        try:
+            existing = {item.id for item in self.look_up(ids) if item.state is not InstanceState.TERMINATED}
+        except CloudProviderError:
+            return {}
+        return {
+            id_: InstanceNotFoundError(f"Instance '{id_}' not found.") for id_ in ids if id_ not in existing
+        }
+
     def select_owned(
         self, ids: Sequence[str], command: str, *, must_exist: bool = False
     ) -> tuple[list[str], Failures]:

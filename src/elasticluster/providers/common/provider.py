@@ -17,6 +17,7 @@ from elasticluster.exceptions import (
     CloudProviderError,
     FlavorError,
     ImageError,
+    InstanceError,
     InstanceNotFoundError,
     UnsupportedError,
 )
@@ -213,7 +214,11 @@ class CommonCloudProvider(AbstractCloudProvider):
 
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
-        return failures | (self._switch(owned, on=True) if owned else {})
+        errors = self._switch(owned, on=True) if owned else {}
+        gone = self._machines.find_gone(
+            [id_ for id_, error in errors.items() if type(error) is InstanceError]
+        )
+        return failures | errors | gone
 
     def can_change_flavors(self) -> bool:
         return self._flavor_changes is not None
