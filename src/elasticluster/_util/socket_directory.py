@@ -17,6 +17,7 @@ _SAFE_PATH_RE = re.compile(r"[\w./-]{1,60}", re.ASCII)
 SOCKETS = "cp"
 _WATCHDOG = f"""
 trap '' HUP INT TERM
+PATH=$PATH:/usr/bin:/bin
 read -r successor
 while [ "$successor" ] && kill -s 0 "$successor"; do sleep 1; done
 for socket in "$1/{SOCKETS}"/*; do
