@@ -32,7 +32,11 @@ _PROBES = {
     "image": "/images?limit=1",
     VOLUMES: "/types",
 }
-_FAULT_RE = re.compile(r"Failed to allocate the network|authenticat|Unauthorized|HTTP 401", re.IGNORECASE)
+_FAULT_RE = re.compile(
+    r"Failed to allocate the network|authenticat|Unauthorized|HTTP 401"
+    r"|Exceeded maximum number of retries",  # Nova omits the cause after it has tried every host
+    re.IGNORECASE,
+)
 
 
 def explain_fault(fault: str) -> str:

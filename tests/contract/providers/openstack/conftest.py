@@ -60,6 +60,7 @@ def cleaned(site: Site, cloud: OpenStackCloud) -> Iterator[Site]:
     cloud.reset()
     provider, uuid = site.provider(), site.cluster.uuid
     provider.stop_instances([instance.id for instance in provider.list_instances(uuid)])
+    provider.release_identity(uuid)
     provider.release(uuid)
 
 

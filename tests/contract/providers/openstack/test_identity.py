@@ -166,7 +166,7 @@ def test_worker_that_fails_because_nova_sends_no_service_token_gets_a_working_hi
 ) -> None:
     managed = Managed.of(site)
     managed.ensure()
-    marked = replace(managed.cluster, name="no-service-token")  # see the test cloud's serve.py
+    marked = replace(managed.cluster, name="no-service-token")  # the test cloud looks for this name
     provider = install(site.provider().ensure_identity(marked, marked.nodes[0]))
     provider.prepare(managed.cluster, site.key)
     assert not provider.create_instances(managed.site.request).failures
@@ -192,7 +192,9 @@ def test_autoscaler_credential_is_restricted_and_its_secret_is_not_exposed(isola
     assert created.name.startswith(access.identity.name)
     assert not created.unrestricted
     assert {role["name"] for role in created.roles} == {"member", "reader"}
-    assert {rule["service"] for rule in created.access_rules} == {"compute", "network", "image"}
+    services = {rule["service"] for rule in created.access_rules}
+    assert services == {"compute", "network", "image", "block-storage"}
+    assert {rule["method"] for rule in created.access_rules if rule["service"] == "block-storage"} == {"GET"}
     assert access.identity.expires == pytest.approx(time.time() + 30 * DAY, abs=600)
     (listed,) = site.provider().list_identities()
     assert listed.tags == replace(site.request.tags, kind="")
