@@ -114,9 +114,12 @@ def test_setup_upgrades_the_autoscaler_service_only_if_the_new_version_runs(clus
 )
 def test_setup_repairs_a_damaged_autoscaler_installation(cluster, damage):
     cluster.root(f"{damage}; systemctl restart {layout.UNIT}; :")
-    assert cluster.run("status", NAME).returncode == 4
+    status = cluster.run("status", NAME)
+    # Without its cloud library, the autoscaler still runs, but every round fails.
+    assert status.returncode == 4 or "No module named 'botocore'" in status.stdout, status.stdout
     cluster.ok("setup", NAME)
     cluster.ok("autoscale", "--once", NAME)
+    assert "No module named" not in cluster.ok("status", NAME)
 
 
 def test_new_workers_get_custom_playbook_and_files(cluster, tmp_path):
