@@ -10,6 +10,7 @@ import tempfile
 import weakref
 from pathlib import Path
 from secrets import token_urlsafe
+from typing import IO, cast
 
 # A socket's path has at most 104 bytes on macOS, of which ssh needs 17 for a suffix. It also treats `%` and
 # spaces specially.
@@ -57,6 +58,10 @@ class SocketDirectory:
         except BaseException:
             self.close()
             raise
+
+    def fileno(self) -> int:
+        """Return a descriptor for children that write here. After a kill, the watchdog waits for them too."""
+        return cast("IO[bytes]", self._watchdog.stdin).fileno()
 
     def close(self) -> None:
         self._tell("")

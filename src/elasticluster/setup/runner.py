@@ -14,7 +14,7 @@ from pathlib import Path
 from elasticluster._util.host import get_ansible_environment
 from elasticluster._util.openssh import ENVIRONMENT
 from elasticluster._util.socket_directory import SOCKETS, SocketDirectory
-from elasticluster._util.subprocesses import child
+from elasticluster._util.subprocesses import child, inherit_fd, uninherit_fd
 from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
@@ -217,7 +217,11 @@ def _check_files(program: str, playbooks: Iterable[str]) -> None:
 def _create_run_dir() -> Iterator[Path]:
     with contextlib.closing(SocketDirectory()) as directory:
         (directory.path / _SETTINGS).touch()
-        yield directory.path
+        inherit_fd(descriptor := directory.fileno())  # Ansible would create a deleted directory again
+        try:
+            yield directory.path
+        finally:
+            uninherit_fd(descriptor)
 
 
 def _write_inventories(

@@ -34,11 +34,16 @@ _LIMIT = 200_000  # trailing characters to keep per field; errors usually come l
 
 
 _PR_SET_PDEATHSIG = 1  # <linux/prctl.h>
+_pid = os.getpid()
 
 
 def _die_with_parent() -> None:
-    """Have the kernel kill this process when its parent exits."""
+    """Have the kernel kill this process when its parent exits, or exit if that has already happened."""
+    global _pid  # this process may fork in turn
+    parent, _pid = _pid, os.getpid()
     ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
+    if os.getppid() != parent:
+        os._exit(1)
 
 
 if sys.platform == "linux":
