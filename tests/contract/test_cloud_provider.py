@@ -194,6 +194,20 @@ def test_instance_that_another_process_has_destroyed_cannot_be_resumed(
     assert [type(error) for error in provider.resume_instances(ids).values()] == [InstanceNotFoundError]
 
 
+@on("docker", "ec2", "openstack", full=["openstack"])
+def test_instance_that_another_process_has_destroyed_does_not_keep_others_from_pausing(
+    provider: CloudProvider, orders: Orders, cloud: CloudUnderTest
+) -> None:
+    order = orders.new(names=["n1", "n2"])
+    gone, kept = (instance.id for instance in order.bring_up(provider))
+    other = cloud.provider()
+    order.wait_for_ids(other, [gone, kept])
+    assert not other.stop_instances([gone])
+    order.wait_for_ids(other, [kept])
+    errors = provider.pause_instances([gone, kept])
+    assert {id_: type(error) for id_, error in errors.items()} == {gone: InstanceNotFoundError}
+
+
 def test_calls_with_empty_lists_do_nothing(provider: CloudProvider) -> None:
     assert not provider.stop_instances([])
     assert not provider.pause_instances([])

@@ -127,7 +127,7 @@ class ComputeProvider(Protocol):
         Instances that are already stopped are ignored.
 
         Returns:
-            errors by instance ID.
+            errors by instance ID; ``InstanceNotFoundError`` for an instance that has been destroyed.
         """
 
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:

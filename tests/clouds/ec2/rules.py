@@ -298,8 +298,16 @@ def terminate_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     return answer
 
 
+def _refuse_terminated(cloud: Cloud, call: Call, action: str) -> None:
+    for item in cloud.backend(call.region).all_instances():
+        if item.id in call.listed("InstanceId") and item.state_code == TERMINATED:
+            message = f"The instance '{item.id}' is not in a state from which it can be {action}."
+            raise Refusal("IncorrectInstanceState", message)
+
+
 def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     """StopInstances: validates IDs, takes time and rejects one-time Spot Instances (API Reference)."""
+    _refuse_terminated(cloud, call, "stopped")
     for instance in cloud.instances(call.region):
         if instance.id in call.listed("InstanceId") and instance.lifecycle == "spot":
             raise Refusal(
@@ -313,10 +321,7 @@ def stop_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
 
 def start_instances(cloud: Cloud, call: Call, done: Done) -> Answer:
     """StartInstances: validates IDs, takes time and needs quota and capacity for all (API Reference)."""
-    for item in cloud.backend(call.region).all_instances():
-        if item.id in call.listed("InstanceId") and item.state_code == TERMINATED:
-            message = f"The instance '{item.id}' is not in a state from which it can be started."
-            raise Refusal("IncorrectInstanceState", message)
+    _refuse_terminated(cloud, call, "started")
     present = cloud.instances(call.region)
     stopped = [
         item for item in present if item.id in call.listed("InstanceId") and item.state_code == STOPPED

@@ -149,7 +149,7 @@ class InstanceTracker:
         id_list = [*ids]
         return self._track_all(self._describe(None, id_list)) if id_list else []
 
-    def find_gone(self, ids: Sequence[str]) -> Failures:
+    def look_up_missing(self, ids: Sequence[str]) -> Failures:
         """Return errors for the instances that no longer exist. If the lookup fails, there are none."""
         try:
             existing = {item.id for item in self.look_up(ids) if item.state is not InstanceState.TERMINATED}

@@ -209,16 +209,17 @@ class CommonCloudProvider(AbstractCloudProvider):
         return failures | failed | (self._addresses.release(with_floating_ip) if self._addresses else {})
 
     def pause_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
-        return failures | (self._switch(owned, on=False) if owned else {})
+        return self._switch_owned(ids, on=False)
 
     def resume_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
+        return self._switch_owned(ids, on=True)
+
+    def _switch_owned(self, ids: Sequence[str], *, on: bool) -> Mapping[str, CloudProviderError]:
         owned, failures = self._machines.select_owned(ids, self.show_command, must_exist=True)
-        errors = self._switch(owned, on=True) if owned else {}
-        gone = self._machines.find_gone(
-            [id_ for id_, error in errors.items() if type(error) is InstanceError]
-        )
-        return failures | errors | gone
+        errors = self._switch(owned, on=on) if owned else {}
+        # A cloud may report a deleted instance only as being in the wrong state.
+        unexplained = [id_ for id_, error in errors.items() if type(error) is InstanceError]
+        return failures | errors | self._machines.look_up_missing(unexplained)
 
     def can_change_flavors(self) -> bool:
         return self._flavor_changes is not None
