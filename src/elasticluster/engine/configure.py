@@ -108,7 +108,7 @@ def _run_setup(
         )
     require_provider(operation.cluster, operation.cluster.setup, "setup provider")
     in_use = operation.cluster.home_server is not None
-    _choose_home_server(operation, options)  # first: existing secrets indicate an earlier setup
+    _record_home_server(operation, options)  # first: existing secrets indicate an earlier setup
     _generate_secrets(operation)
     if operation.context.before_setup:
         operation.context.before_setup(operation.cluster)
@@ -176,7 +176,8 @@ def _generate_secrets(operation: Operation) -> None:
         operation.save()
 
 
-def _choose_home_server(operation: Operation, options: StartOptions) -> None:
+def _record_home_server(operation: Operation, options: StartOptions) -> None:
+    """Store the server at the first setup; afterwards, warn if the configuration names another."""
     cluster, context = operation.cluster, operation.context
     stored = cluster.home_server
     if stored == "":

@@ -91,7 +91,7 @@ common_needs_login_tools: >-
 common_home_address: "{{ elasticluster.nodes[common_home_server].private_ip | default(common_home_server, true) }}"
 common_volumes: "{{ elasticluster.volumes | default({}) }}"
 common_shared_volumes: "{{ common_volumes | difference(['/home']) | sort }}"
-common_volume_server: >- # a /home that the cloud shares needs no server, so the name may be that of no node
+common_volume_server: >- # if the cloud shares /home, `common_home_server` need not be one of the nodes
   {{ elasticluster.nodes | first if not common_home_server
      or common_shared_home == "volume" and common_home_server not in elasticluster.nodes else common_home_server }}
 common_nfs_side: "{{ 'nfs_server' if inventory_hostname == common_home_server else 'nfs_client' }}"
