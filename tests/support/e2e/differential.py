@@ -47,7 +47,10 @@ SCHEDULERS = {
     "slurm": Scheduler(
         'submit() { case $1 in *.pbs) qsub "$@" ;; *) sbatch --parsable "$@" ;; esac; }',
         "squeue --noheader --me",
-        "squeue -h -t all -j $job -O exit_code:0' ',State:0' ',RestartCnt:0' ',NumCPUs:0' ',Name:0"
+        "squeue -h -t all -j $job -O JobID:0' ',State:0' ',RestartCnt:0' ',NumCPUs:0' ',Name:0"
+        # In Slurm 22.05, squeue does not print the exit code with the signal.
+        ' | while read -r id rest; do echo $(scontrol -o show job $id | grep "^JobId=$id "'
+        " | grep -Po ' ExitCode=\\K\\S+') $rest; done"
         " | awk -F'[: ]' '{ print ($2 ? 128 + $2 : $1 == 0 && /CANCELLED/ ? 255 : $1), $0 }'",
     ),
     "gridengine": Scheduler(
