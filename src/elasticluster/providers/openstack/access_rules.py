@@ -34,7 +34,7 @@ _PROBES = {
 }
 _FAULT_RE = re.compile(
     r"Failed to allocate the network|authenticat|Unauthorized|HTTP 401"
-    r"|Exceeded maximum number of retries",  # Nova omits the cause after it has tried every host
+    r"|Exhausted all hosts",  # Nova then omits the cause
     re.IGNORECASE,
 )
 
