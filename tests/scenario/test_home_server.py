@@ -5,6 +5,9 @@ import os
 from tests.simulation.world import create_world
 
 from elasticluster.providers import ansible_provider
+from elasticluster.setup import check
+
+EXPRESSION = "{{ groups['slurm_master'][0] }}"
 
 
 def test_login_node_serves_home_without_a_batch_system(tmp_path):
@@ -46,3 +49,44 @@ def test_unknown_home_server_is_ignored_where_the_cloud_shares_home(tmp_path, mo
         world.ok("start a --dry-run")
         world.config["setup/test"]["global_var_common_shared_home"] = "nfs"
         assert "not 'nfs001'" in world.run("start a --dry-run").output
+
+
+def test_former_home_server_is_protected_until_its_data_is_discarded(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.config["setup/test"]["global_var_common_home_server"] = "compute002"
+        world.ok("start a")
+        world.config["setup/test"]["global_var_common_home_server"] = "frontend001"
+        world.ok("setup a")
+        refused = world.run("remove-node a compute002 --yes")
+        assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
+        world.ok("remove-node a compute002 --yes --discard-data")
+        assert "stay on" not in world.ok("setup a")
+        assert world.records()["a"].home_server == "frontend001"
+
+
+def test_home_server_with_volumes_cannot_be_changed(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["volumes"] = "data:10:/data"
+        world.ok("start a")
+        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
+        assert "expected frontend001, which has the volumes" in world.run("setup a").output
+
+
+def test_expression_is_rejected_as_the_home_server(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        assert "expected the name of a node" in world.run("start a").output
+        assert world.records() == {}
+
+
+def test_stored_expression_is_replaced_by_the_configured_name(tmp_path, monkeypatch):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        with monkeypatch.context() as patch:  # 2.0.0 had no such check
+            patch.setattr(check, "check_home_server", lambda *_, **__: ())
+            world.ok("start a")
+        assert "expected the name of the node that serves /home" in world.run("setup a").output
+        world.config["setup/test"]["global_var_common_home_server"] = "frontend001"
+        assert "stay on" not in world.ok("setup a")
+        assert world.records()["a"].home_server == "frontend001"

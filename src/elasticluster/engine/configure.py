@@ -177,13 +177,13 @@ def _generate_secrets(operation: Operation) -> None:
 
 
 def _record_home_server(operation: Operation, options: StartOptions) -> None:
-    """Store the server at the first setup; afterwards, warn if the configuration names another."""
+    """Store the server, or warn if the stored one still exists and the configuration names another."""
     cluster, context = operation.cluster, operation.context
     stored = cluster.home_server
     if stored == "":
         return
     server = context.setup.home_server(make_setup_job(cluster, context, options))
-    if stored is None:
+    if stored is None or (cluster.node(server) and not cluster.node(stored)):
         operation.cluster = replace(cluster, home_server=server)
         operation.save()
     elif server not in ("", stored):

@@ -69,17 +69,22 @@ def check_home_server(
     settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
 ) -> Iterator[str]:
     names = [node.name for node in cluster.nodes if node.staying]
-    if cluster.home_server:
+    if stored := cluster.home_server:
         server = find_home_server(settings, cluster)
-        if not server or not cluster.nodes or server in names:
+        if not server or not cluster.nodes:
             return
-        if server == cluster.home_server or cluster.node(server):
+        if server in names:
+            if cluster.volumes and server != stored and stored in names:
+                yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
+        elif is_template(server):  # 2.0.0 stored it unevaluated
+            yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
+        elif server == stored or cluster.node(server):
             yield f"node '{server}' serves /home and cannot be removed"
         else:
-            yield f"{_VARIABLE}: expected {cluster.home_server}, which serves /home, not {quote(server)}"
-    elif cluster.home_server is None and names and not cluster.bake:  # the first setup stores the name
+            yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
+    elif stored is None and names and not cluster.bake:  # the first setup stores the name
         server = _read_variable(settings) or ""
-        if not server or server in names or is_template(server):
+        if not server or server in names:
             return
         kinds = settings.kind_vars.values()
         wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)

@@ -40,7 +40,10 @@ def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredD
     members = group_members([node for node in cluster.nodes if node.staying], settings)
     stored = []
     if cluster.home_server:
-        stored.append(StoredData(description=HOME, nodes=(find_home_server(settings, cluster),)))
+        servers = {find_home_server(settings, cluster)}
+        if cluster.node(cluster.home_server):  # the files stay there if the configuration names another
+            servers.add(cluster.home_server)
+        stored += [StoredData(description=HOME, nodes=(name,)) for name in sorted(servers)]
     for system in settings.systems:
         holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
         stored.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
