@@ -304,6 +304,8 @@ def test_setup_succeeds_with_a_warning_if_a_worker_is_drained(plain: Any) -> Non
     plain.ssh("sudo scontrol update nodename=compute001 state=resume")
     assert result.returncode == 0, result.stderr
     assert "new disk" in result.stderr
+    # A resumed node counts as not responding until the controller's next ping.
+    plain.ssh("timeout 120 sh -c 'while sinfo --noheader --format=%T | grep -qF \\*; do sleep 1; done'")
     plain.ok("status", "slurm")
 
 

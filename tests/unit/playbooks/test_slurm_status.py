@@ -81,3 +81,8 @@ def test_workers_get_time_to_register_with_a_restarted_controller(slurm):
     slurm.set_workers("compute001 unknown none")
     install(slurm.path, "sinfo", "case $* in *--Node*) cat workers; sed -i s/unknown/idle/ workers ;; esac")
     assert slurm.query("status.py")["workers"]["compute001"]["usable"]
+
+
+def test_resumed_worker_is_not_described_by_the_reason_for_its_drain(slurm):
+    slurm.set_workers("compute001 allocated* new disk")
+    assert slurm.query("status.py")["workers"]["compute001"]["reason"] == "not responding to the controller"

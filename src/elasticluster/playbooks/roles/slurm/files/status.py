@@ -41,7 +41,7 @@ def describe_worker(worker: Worker) -> dict[str, Any]:
     state = worker.state.rstrip(NOT_RESPONDING + FLAGS)
     unresponsive = NOT_RESPONDING in worker.state
     reason = "" if worker.reason == "none" else worker.reason
-    if unresponsive and not reason:
+    if unresponsive and (not reason or state in USABLE):  # a resumed node may still show its old reason
         reason = "not responding to the controller"
     return {"state": state, "usable": state in USABLE and not unresponsive, "reason": reason}
 
