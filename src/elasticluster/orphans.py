@@ -147,11 +147,12 @@ def remove(creator: Creator, found: Found) -> Mapping[str, str]:
     tags = found.orphan.tags
     if tags.uuid in _stored_uuids(creator):
         raise ClusterConflict(f"Cluster '{tags.name}' ({tags.uuid}) was not deleted: it now has a record.")
+    end = time.time()  # shutting down can take minutes, but is not billed
     errors = orphans.remove(found.orphan, found.provider)
     if not errors:
         with contextlib.suppress(ElastiClusterError):  # it may have no history on this computer
             history = creator.create_repository().histories.find(f"@{tags.uuid}")
-            close_totals(history, time.time(), found.orphan.instances)
+            close_totals(history, end, found.orphan.instances)
     return errors
 
 

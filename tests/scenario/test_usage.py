@@ -91,6 +91,16 @@ def rewrite_record(world, change):
     path.write_text(json.dumps(document))
 
 
+def test_time_that_instances_take_to_shut_down_is_not_counted(world, monkeypatch):
+    world.config["cluster/a"]["hourly_cost"] = 3
+    world.ok("start a")
+    world.advance(HOUR)
+    release = MemoryProvider.release
+    monkeypatch.setattr(MemoryProvider, "release", lambda *args: (world.advance(HOUR), release(*args))[1])
+    world.ok("stop a -y")
+    assert (read(world)["node_hours"], read(world)["cost"]) == (hours(2), pytest.approx(6, abs=0.3))
+
+
 @pytest.mark.parametrize("price", ["", 2])
 def test_totals_include_removed_nodes_and_exclude_pauses(world, price):
     world.config["cluster/a"]["hourly_cost"] = price

@@ -44,15 +44,15 @@ class Recorder(Protocol):
     def save_jobs(self, *, ending: bool) -> None:
         """Save the jobs; `ending` means that the running ones are about to be killed."""
 
-    def save_totals(self, *, complete: bool) -> None:
-        """Save the final node-hours and cost; `complete` means that no instance can be left."""
+    def save_totals(self, end: float, *, complete: bool) -> None:
+        """Save the node-hours and cost up to `end`; `complete` means that no instance can be left."""
 
 
 class _NoRecorder:
     def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None: ...
     def save_jobs(self, *, ending: bool) -> None: ...
     def log_losses(self, *, stopping: bool) -> None: ...
-    def save_totals(self, *, complete: bool) -> None: ...
+    def save_totals(self, end: float, *, complete: bool) -> None: ...
 
 
 class RemoteRecord(Protocol):
@@ -100,7 +100,7 @@ def stop_cluster(
         # With credentials of another account, every instance looks deleted.
         recorder.observe(cluster, None)
         recorder.save_jobs(ending=False)
-        recorder.save_totals(complete=False)
+        recorder.save_totals(context.wall_time(), complete=False)
         context.store.delete(cluster.name)
         return {"machines": mismatch.message}
     except CloudProviderError:  # with `force`, continue and report whatever cannot be destroyed
@@ -119,6 +119,7 @@ def stop_cluster(
             operation.done(Phase.STOP, names.get(instance, instance), str(error) if error else "")
         destroyed = [instance for instance in instances if instance not in failures]
         record_stops(context, destroyed)
+        end = context.wall_time()  # shutting down can take minutes, but is not billed
         timed_out: dict[str, CloudProviderError] = {**_wait_until_gone(operation, destroyed)} if wait else {}
         timed_out |= _sweep(operation, failures)
     errors |= {names.get(i, i): str(reason) for i, reason in (*failures.items(), *timed_out.items())}
@@ -130,7 +131,7 @@ def stop_cluster(
     if remote and not remote.is_writable:  # its autoscaler was free to launch until its identity was deleted
         errors |= {instance: str(error) for instance, error in _sweep(operation, errors).items()}
     if not errors or force:
-        recorder.save_totals(complete=complete)
+        recorder.save_totals(end, complete=complete)
         context.store.delete(cluster.name)
     return errors
 

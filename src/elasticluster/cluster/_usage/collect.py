@@ -90,15 +90,15 @@ class Collector:
                 if query.error and query.is_outdated(totals.last_running if totals else 0):
                     self._context.tell(Warned(f"Could not save the latest {name} jobs: {query.error}"))
 
-    def save_totals(self, *, complete: bool) -> None:
+    def save_totals(self, end: float, *, complete: bool) -> None:
         with self._warn_on_error("node-hours and cost"):
             if any(node.requested for node in self.cluster.nodes) or self.cluster.ledger.uptime:
                 self.cluster = self.cluster if complete else as_incomplete(self.cluster)
-                store_totals(self._history, self.compute_totals(final=True))
+                totals = compute_totals(self.cluster, end, load_totals(self._history), final=True)
+                store_totals(self._history, totals)
 
-    def compute_totals(self, *, final: bool = False) -> Totals:
-        stored = load_totals(self._history)
-        return compute_totals(self.cluster, self._context.wall_time(), stored, final=final)
+    def compute_totals(self) -> Totals:
+        return compute_totals(self.cluster, self._context.wall_time(), load_totals(self._history))
 
     def collect_jobs(self, timeout: float, *, ending: bool = False, hurry: bool = False) -> SavedJobs:
         """Add the batch systems' new jobs to the history, and return all of them.
