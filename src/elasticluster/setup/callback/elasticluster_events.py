@@ -38,12 +38,12 @@ _pid = os.getpid()
 
 
 def _die_with_parent() -> None:
-    """Have the kernel kill this process when its parent exits, or exit if that has already happened."""
+    """Have the kernel kill this process when its parent exits, or now if that has happened."""
     global _pid  # this process may fork in turn
     parent, _pid = _pid, os.getpid()
     ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
     if os.getppid() != parent:
-        os._exit(1)
+        signal.raise_signal(signal.SIGKILL)
 
 
 if sys.platform == "linux":
