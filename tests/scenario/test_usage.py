@@ -84,21 +84,27 @@ def get_history(world):
     return world.creator().create_repository().histories.find("a")
 
 
-def rewrite_record(world, change):
-    path = world.storage() / "a.json"
-    document = json.loads(path.read_text())
-    change(document["cluster"])
-    path.write_text(json.dumps(document))
+@pytest.fixture
+def slow_shutdown(world, monkeypatch):
+    release = MemoryProvider.release
+    monkeypatch.setattr(MemoryProvider, "release", lambda *args: (world.advance(HOUR), release(*args))[1])
 
 
-def test_time_that_instances_take_to_shut_down_is_not_counted(world, monkeypatch):
+@pytest.mark.usefixtures("slow_shutdown")
+def test_time_that_instances_take_to_shut_down_is_not_counted(world):
     world.config["cluster/a"]["hourly_cost"] = 3
     world.ok("start a")
     world.advance(HOUR)
-    release = MemoryProvider.release
-    monkeypatch.setattr(MemoryProvider, "release", lambda *args: (world.advance(HOUR), release(*args))[1])
     world.ok("stop a -y")
     assert (read(world)["node_hours"], read(world)["cost"]) == (hours(2), pytest.approx(6, abs=0.3))
+
+
+@pytest.mark.usefixtures("slow_shutdown")
+def test_time_that_a_rolled_back_cluster_takes_to_shut_down_is_not_counted(world):
+    world.config["cluster/a"] |= {"hourly_cost": 3, "start_failure": "stop"}
+    world.nodes.setup_fails = True
+    assert world.run("start a").code
+    assert 0 < read(world)["cost"] < 0.3
 
 
 @pytest.mark.parametrize("price", ["", 2])
@@ -147,7 +153,7 @@ def test_externally_stopped_node_makes_total_an_upper_bound(world, price):
 def test_cluster_from_earlier_release_shows_partial_usage(world, price, before):
     world.config["cluster/a"]["hourly_cost"] = price
     world.ok("start a")
-    rewrite_record(world, lambda cluster: cluster["ledger"].update(uptime=None))
+    world.rewrite_record("a", lambda cluster: cluster["ledger"].update(uptime=None))
     get_history(world).delete()
     report(world, job(1))
     world.advance(HOUR)

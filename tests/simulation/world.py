@@ -2,6 +2,7 @@
 
 import contextvars
 import io
+import json
 import logging
 import os
 import shlex
@@ -129,6 +130,12 @@ class World:
     def records(self):
         store = DiskStore(str(self.storage()))
         return {name: store.load(name) for name in store.names()}
+
+    def rewrite_record(self, name, change):
+        path = self.storage() / f"{name}.json"
+        document = json.loads(path.read_text())
+        change(document["cluster"])
+        path.write_text(json.dumps(document))
 
     def run(self, command, *, computer="laptop", kill_after=None):
         """Run a command; with `kill_after`, it dies after that many cloud calls, writes and node commands."""

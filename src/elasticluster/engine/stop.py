@@ -48,7 +48,7 @@ class Recorder(Protocol):
         """Save the node-hours and cost up to `end`; `complete` means that no instance can be left."""
 
 
-class _NoRecorder:
+class NoRecorder:
     def observe(self, cluster: ClusterRecord, listing: Sequence[Instance] | None) -> None: ...
     def save_jobs(self, *, ending: bool) -> None: ...
     def log_losses(self, *, stopping: bool) -> None: ...
@@ -91,7 +91,7 @@ def stop_cluster(
     Raises:
         CloudProviderError: the instances cannot be listed and `force` is not set.
     """
-    operation, recorder = Operation(cluster, context), recorder or _NoRecorder()
+    operation, recorder = Operation(cluster, context), recorder or NoRecorder()
     try:
         check_account(cluster, context.provider)
     except CredentialsError as mismatch:

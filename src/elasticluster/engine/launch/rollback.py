@@ -9,14 +9,27 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.evidence import record_failures
 from elasticluster.engine.limits.enforce import relax_budget
+from elasticluster.engine.limits.ledger import get_starts, stop_counting
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import find_instance_ids
 from elasticluster.engine.removal.checks import find_busy_nodes
 from elasticluster.engine.removal.losses import find_data
-from elasticluster.engine.stop import destroy_instances, stop_cluster
+from elasticluster.engine.stop import NoRecorder, destroy_instances, stop_cluster
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import SET_UP, Layer, NodeRecord, Report, Verdict
+
+
+class _LedgerRecorder(NoRecorder):
+    """Closes the meters in the operation's record, from which a failed start's totals are saved."""
+
+    def __init__(self, operation: Operation) -> None:
+        self._operation = operation
+
+    def save_totals(self, end: float, *, complete: bool) -> None:
+        if complete:
+            cluster = self._operation.cluster
+            self._operation.cluster = stop_counting(cluster, get_starts(cluster), end)
 
 
 def rollback(operation: Operation, report: Report | None = None) -> Report:
@@ -27,7 +40,10 @@ def rollback(operation: Operation, report: Report | None = None) -> Report:
     """
     if not operation.fresh:
         return rollback_instances(operation, report)
-    return _undo(operation, report, lambda: stop_cluster(operation.cluster, operation.context))
+    recorder = _LedgerRecorder(operation)
+    return _undo(
+        operation, report, lambda: stop_cluster(operation.cluster, operation.context, recorder=recorder)
+    )
 
 
 def rollback_instances(operation: Operation, report: Report | None = None) -> Report:
