@@ -2,12 +2,12 @@
 
 import os
 
+import pytest
 from tests.simulation.world import create_world
 
 from elasticluster.providers import ansible_provider
-from elasticluster.setup import check
 
-EXPRESSION = "{{ groups['slurm_master'][0] }}"
+EXPRESSION = "{{ groups['slurm_worker'][0] }}"
 
 
 def test_login_node_serves_home_without_a_batch_system(tmp_path):
@@ -73,20 +73,37 @@ def test_home_server_with_volumes_cannot_be_changed(tmp_path):
         assert "expected frontend001, which has the volumes" in world.run("setup a").output
 
 
-def test_expression_is_rejected_as_the_home_server(tmp_path):
+@pytest.mark.parametrize(
+    "expression",
+    [EXPRESSION, "{{ groups.slurm_workers | first }}", "{{ kind }}001", "{{ groups.all | min }}"],
+)
+def test_home_server_given_as_an_expression_is_protected(tmp_path, expression):
     with create_world("fake", tmp_path) as world:
-        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.config["setup/test"] |= {
+            "global_var_common_home_server": expression,
+            "global_var_kind": "compute",
+        }
+        world.ok("start a")
+        assert world.records()["a"].home_server == "compute001"
+        assert "stay on" not in world.ok("setup a")
+        refused = world.run("remove-node a compute001 --yes")
+        assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
+
+
+@pytest.mark.parametrize("expression", ["{{ ansible_hostname }}", "{{ groups.all[9] }}", "{{ 1 / 0 }}"])
+def test_expression_that_names_no_node_before_setup_is_rejected(tmp_path, expression):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = expression
         assert "expected the name of a node" in world.run("start a").output
         assert world.records() == {}
 
 
-def test_stored_expression_is_replaced_by_the_configured_name(tmp_path, monkeypatch):
+def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path):
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
-        with monkeypatch.context() as patch:  # 2.0.0 had no such check
-            patch.setattr(check, "check_home_server", lambda *_, **__: ())
-            world.ok("start a")
-        assert "expected the name of the node that serves /home" in world.run("setup a").output
-        world.config["setup/test"]["global_var_common_home_server"] = "frontend001"
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))  # as 2.0.0 did
+        assert world.records()["a"].home_server == EXPRESSION
         assert "stay on" not in world.ok("setup a")
-        assert world.records()["a"].home_server == "frontend001"
+        assert world.records()["a"].home_server == "compute001"

@@ -29,17 +29,39 @@ def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
     ``common_home_server`` takes precedence over the server stored at the first setup. If neither is set,
     a server is chosen.
     """
-    if (configured := _read_variable(settings)) is not None:
+    if (configured := _read_variable(settings, cluster)) is not None:
         return configured
     stored = cluster.home_server
     return stored if stored is not None else _choose_home_server(settings, cluster)
 
 
-def _read_variable(settings: Settings) -> str | None:
-    values = {
-        str(variables[_VARIABLE]) for variables in settings.kind_vars.values() if _VARIABLE in variables
-    }
+def _read_variable(settings: Settings, cluster: ClusterRecord) -> str | None:
+    kinds = (resolve_home_server(variables, settings, cluster) for variables in settings.kind_vars.values())
+    values = {str(variables[_VARIABLE]) for variables in kinds if _VARIABLE in variables}
     return values.pop() if len(values) == 1 else None
+
+
+def resolve_home_server(
+    variables: Mapping[str, Json], settings: Settings, cluster: ClusterRecord
+) -> Mapping[str, Json]:
+    """Evaluate ``common_home_server`` if it depends only on ``groups`` and the other variables.
+
+    The node must be known before Ansible runs, to attach volumes to it and to keep it from being removed.
+    """
+    if not is_template(variables.get(_VARIABLE)):
+        return variables
+    from jinja2 import StrictUndefined
+    from jinja2.sandbox import SandboxedEnvironment
+
+    members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in cluster.nodes]
+    parts = {name: (name,) for _, names in members for name in names} | {**settings.catalog.older}
+    groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
+    try:
+        template = SandboxedEnvironment(undefined=StrictUndefined).from_string(str(variables[_VARIABLE]))
+        name = template.render({**variables, "groups": groups})
+    except Exception:  # noqa: BLE001 - an expression can raise anything; `check_home_server` reports it
+        return variables
+    return {**variables, _VARIABLE: name} if cluster.node(name) else variables
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -83,7 +105,7 @@ def check_home_server(
         else:
             yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
     elif stored is None and names and not cluster.bake:  # the first setup stores the name
-        server = _read_variable(settings) or ""
+        server = _read_variable(settings, cluster) or ""
         if not server or server in names:
             return
         kinds = settings.kind_vars.values()

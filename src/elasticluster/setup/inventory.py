@@ -22,7 +22,7 @@ from elasticluster.engine.ssh_targets import build_ssh_targets, login_node
 from elasticluster.model import Json, NodeRecord, SshTarget
 from elasticluster.setup.authority import get_public_key, host_certificates
 from elasticluster.setup.fabric import describe_fabric, list_fabric_systems
-from elasticluster.setup.home import find_controller, find_home_server
+from elasticluster.setup.home import find_controller, find_home_server, resolve_home_server
 from elasticluster.setup.open_ports import describe_ports
 from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, exclude_ca_key
 from elasticluster.setup.settings import Settings
@@ -151,7 +151,7 @@ def _groups_by_kind(job: SetupJob, settings: Settings) -> dict[str, Json]:
 def _build_host_vars(
     target: SshTarget, node: NodeRecord, job: SetupJob, settings: Settings
 ) -> dict[str, Json]:
-    variables = settings.kind_vars.get(node.kind, {})
+    variables = resolve_home_server(settings.kind_vars.get(node.kind, {}), settings, job.cluster)
     return {
         "ansible_host": target.host,
         "ansible_port": target.port,
