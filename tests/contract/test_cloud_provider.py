@@ -206,6 +206,7 @@ def test_instance_that_another_process_has_destroyed_does_not_keep_others_from_p
     order.wait_for_ids(other, [kept])
     errors = provider.pause_instances([gone, kept])
     assert {id_: type(error) for id_, error in errors.items()} == {gone: InstanceNotFoundError}
+    assert [one.id for one in order.wait_for(provider, InstanceState.STOPPED, destroyed=1)] == [kept]
 
 
 def test_calls_with_empty_lists_do_nothing(provider: CloudProvider) -> None:

@@ -57,13 +57,15 @@ class Order:
         self.place(provider)
         return self.wait_for(provider, InstanceState.RUNNING)
 
-    def wait_for(self, provider: CloudProvider, state: InstanceState) -> list[Instance]:
-        """Wait for all instances to reach a state; return them sorted by node name."""
+    def wait_for(
+        self, provider: CloudProvider, state: InstanceState, *, destroyed: int = 0
+    ) -> list[Instance]:
+        """Wait for all remaining instances to reach a state; return them sorted by node name."""
         deadline = time.monotonic() + TIMEOUT
         while True:
             found = alive(provider, self.uuid)
             states = [(instance.state, instance.reason) for instance in found]
-            if [current for current, _ in states] == [state] * len(self.request.names):
+            if [current for current, _ in states] == [state] * (len(self.request.names) - destroyed):
                 return found
             assert time.monotonic() < deadline, states
             time.sleep(self.cloud.pause)
