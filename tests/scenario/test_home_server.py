@@ -61,7 +61,7 @@ def test_former_home_server_is_protected_until_its_data_is_discarded(tmp_path):
         refused = world.run("remove-node a compute002 --yes")
         assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
         world.ok("remove-node a compute002 --yes --discard-data")
-        assert "stay on" not in world.ok("setup a")
+        assert "stay on" not in world.ok("resize a -a 1:compute")  # reuses the name
         assert world.records()["a"].home_server == "frontend001"
 
 
@@ -75,7 +75,13 @@ def test_home_server_with_volumes_cannot_be_changed(tmp_path):
 
 @pytest.mark.parametrize(
     "expression",
-    [EXPRESSION, "{{ groups.slurm_workers | first }}", "{{ kind }}001", "{{ groups.all | min }}"],
+    [
+        EXPRESSION,
+        "{{ groups.slurm_workers | first }}",
+        "{{ kind }}001",
+        "{{ groups.all | min }}",
+        "{{ (groups.nfs_server + elasticluster.groups.slurm_worker)[0] }}",
+    ],
 )
 def test_home_server_given_as_an_expression_is_protected(tmp_path, expression):
     with create_world("fake", tmp_path) as world:
@@ -89,6 +95,15 @@ def test_home_server_given_as_an_expression_is_protected(tmp_path, expression):
         assert "stay on" not in world.ok("setup a")
         refused = world.run("remove-node a compute001 --yes")
         assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
+
+
+def test_home_server_stays_when_its_expression_comes_to_name_another_node(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["volumes"] = "data:10:/data"
+        world.config["setup/test"]["global_var_common_home_server"] = "{{ groups.slurm_worker | last }}"
+        world.ok("start a")
+        assert "stay on" not in world.ok("resize a -a 1:compute")
+        assert world.records()["a"].home_server == "compute001"
 
 
 @pytest.mark.parametrize("expression", ["{{ ansible_hostname }}", "{{ groups.all[9] }}", "{{ 1 / 0 }}"])

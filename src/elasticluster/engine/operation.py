@@ -26,7 +26,15 @@ from elasticluster.engine.evidence import record_failures
 from elasticluster.engine.limits.ledger import settle
 from elasticluster.engine.limits.prices import PriceLookup
 from elasticluster.engine.plan import FlavorChange
-from elasticluster.engine.ports import Clock, CloudProvider, ClusterStore, EventLog, SetupProvider, SshProber
+from elasticluster.engine.ports import (
+    Clock,
+    CloudProvider,
+    ClusterStore,
+    EventLog,
+    SetupJob,
+    SetupProvider,
+    SshProber,
+)
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import CloudProviderError, ClusterConflict, ConfigurationError
 from elasticluster.model import (
@@ -35,6 +43,7 @@ from elasticluster.model import (
     Failure,
     Instance,
     InstanceState,
+    KeyPair,
     NodeRecord,
     NodeState,
 )
@@ -200,6 +209,12 @@ def require_provider(cluster: ClusterRecord, provider: ComponentRef, label: str)
 
 def is_bake(cluster: ClusterRecord) -> bool:
     return cluster.bake
+
+
+def ask_home_server(cluster: ClusterRecord, setup: SetupProvider) -> str:
+    """Return the ``/home`` server according to the setup provider, or an empty string."""
+    no_key = KeyPair(name="", public_path="", private_path="")
+    return setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
 
 
 def reject_bake_cluster(cluster: ClusterRecord) -> None:

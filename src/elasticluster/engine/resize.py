@@ -23,7 +23,7 @@ from elasticluster.engine.inspection.status import read_status
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.launch.rollback import rollback_instances
 from elasticluster.engine.limits.reconcile import reconcile
-from elasticluster.engine.operation import Context, Operation, with_address
+from elasticluster.engine.operation import Context, Operation, ask_home_server, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.removal.checks import (
     FORCE_HINT,
@@ -152,11 +152,22 @@ def remove_nodes(
         warn_still_claimed(operation, errors)
         operation.remove(errors)
         errors = {}
+    _replace_removed_home_server(operation)
     write_known_hosts(operation)
     stopped = {instance.id for instance in instances if instance.state is InstanceState.STOPPED}
     paused = (replace(n, state=NodeState.PAUSED) for n in operation.cluster.nodes if n.instance_id in stopped)
     _raise_failures(operation.cluster.with_nodes(*paused) if kept else cluster, failures, errors, kept)
     return operation.cluster
+
+
+def _replace_removed_home_server(operation: Operation) -> None:
+    """Store the configured server, so that a new node does not count as the server by reusing its name."""
+    cluster = operation.cluster
+    if cluster.home_server and not cluster.node(cluster.home_server):
+        server = ask_home_server(cluster, operation.context.setup)
+        if cluster.node(server):
+            operation.cluster = replace(cluster, home_server=server)
+            operation.save()
 
 
 def choose_nodes(

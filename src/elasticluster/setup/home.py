@@ -50,15 +50,18 @@ def resolve_home_server(
     """
     if not is_template(variables.get(_VARIABLE)):
         return variables
+    if cluster.node(cluster.home_server or ""):  # the files are there, whatever the expression yields now
+        return {**variables, _VARIABLE: cluster.home_server}
     from jinja2 import StrictUndefined
     from jinja2.sandbox import SandboxedEnvironment
 
     members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in cluster.nodes]
-    parts = {name: (name,) for _, names in members for name in names} | {**settings.catalog.older}
+    known = {*settings.catalog.groups}.union(*(names for _, names in members))
+    parts = {name: (name,) for name in known} | {**settings.catalog.older}
     groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
     try:
         template = SandboxedEnvironment(undefined=StrictUndefined).from_string(str(variables[_VARIABLE]))
-        name = template.render({**variables, "groups": groups})
+        name = template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
     except Exception:  # noqa: BLE001 - an expression can raise anything; `check_home_server` reports it
         return variables
     return {**variables, _VARIABLE: name} if cluster.node(name) else variables

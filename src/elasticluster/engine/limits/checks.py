@@ -13,14 +13,15 @@ from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.limits.ledger import find_unpriced_kinds
 from elasticluster.engine.limits.ports import LocalDiskSource, PowerOffDescriber, PowerOffEffect
 from elasticluster.engine.limits.prices import find_underpriced
-from elasticluster.engine.ports import SetupJob, SetupProvider
+from elasticluster.engine.operation import ask_home_server
+from elasticluster.engine.ports import SetupProvider
 from elasticluster.engine.removal.losses import describe_data
 from elasticluster.engine.removal.unsaved import Unsaved
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.storage.checks import describe_scratch_loss, erases_scratch
 from elasticluster.engine.volumes.attach import get_volume_specs
 from elasticluster.exceptions import ConfigurationError
-from elasticluster.model import ClusterRecord, KeyPair, Limits, NodeSpec
+from elasticluster.model import ClusterRecord, Limits, NodeSpec
 
 
 def check_values(limits: Limits) -> None:
@@ -38,13 +39,10 @@ def check_values(limits: Limits) -> None:
 
 def find_home_server(cluster: ClusterRecord, setup: SetupProvider | None) -> str:
     """Return the name of the current or future ``/home`` server, falling back to the login node."""
-    job = SetupJob(
-        cluster=cluster, key=KeyPair(name="", public_path="", private_path=""), known_hosts_path=""
-    )
     permanent = cluster.without(
         {node.name for node in cluster.nodes if node.kind in cluster.elastic or not node.staying}
     )
-    node = permanent.node(setup.home_server(job) if setup else "") or login_node(permanent)
+    node = permanent.node(ask_home_server(cluster, setup) if setup else "") or login_node(permanent)
     return node.name if node else next((node.name for node in permanent.nodes), "")
 
 

@@ -12,8 +12,8 @@ from dataclasses import replace
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.systems import HOME
-from elasticluster.engine.operation import Context, Operation
-from elasticluster.engine.ports import CloudProvider, SetupJob
+from elasticluster.engine.operation import Context, Operation, ask_home_server
+from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.volumes.filesystems import FORMATTED, VolumeServer
 from elasticluster.exceptions import (
     CloudProviderError,
@@ -26,7 +26,6 @@ from elasticluster.model import (
     ClusterRecord,
     InstanceRequest,
     InstanceState,
-    KeyPair,
     NodeRecord,
     Volume,
     VolumeSpec,
@@ -185,9 +184,7 @@ def _predict_server(
     cluster: ClusterRecord, requests: Sequence[InstanceRequest], context: Context
 ) -> NodeRecord:
     """Return the record that the node serving the volumes will have once the instances are created."""
-    no_key = KeyPair(name="", public_path="", private_path="")
-    name = context.setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
-    node = cluster.node(name) or cluster.nodes[0]
+    node = cluster.node(ask_home_server(cluster, context.setup)) or cluster.nodes[0]
     request = next((request for request in requests if node.name in request.names), None)
     return NodeRecord(name=node.name, spec=request.spec) if request else node
 
