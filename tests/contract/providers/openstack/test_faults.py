@@ -11,6 +11,7 @@ from tests.clouds.openstack.cloud import ADMIN, OpenStackCloud
 from tests.support.providers.openstack_sites import Site
 
 from elasticluster.engine.events import Event, Warned, ignore
+from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import (
     CredentialsError,
     QuotaError,
@@ -45,6 +46,7 @@ def test_gateway_timeout_does_not_create_duplicate_servers(
     site: Site, openstack_cloud: OpenStackCloud
 ) -> None:
     provider = site.ready(site.provider())
+    provider._cloud.clock = SystemClock()  # a busy Nova needs the whole grace period
     openstack_cloud.inject("POST", "/servers$", status=504, late=1)
     made = provider.create_instances(site.request)
     assert (len(made.instances), dict(made.failures)) == (2, {})
