@@ -108,8 +108,9 @@ def wait_for_empty_queue(cluster):
     cluster.retry(check)
 
 
-def build_submission(first, last):
-    return f"sbatch --array={first}-{last} --output=/dev/null --wrap 'echo $SLURM_ARRAY_TASK_ID >>ran'"
+def build_submission(first, last, offset=0):
+    script = f"echo $((SLURM_ARRAY_TASK_ID + {offset})) >>ran"
+    return f"sbatch --array={first}-{last} --output=/dev/null --wrap '{script}'"
 
 
 def check_each_task_ran_once(cluster, count):
@@ -228,11 +229,16 @@ def test_heterogeneous_job_without_a_job_step_is_not_reported_as_lost(cluster):
 def test_stream_of_jobs_survives_resizes_and_reconfigurations(cluster):
     resize(cluster, 3)
     cluster.ssh(build_submission(1, 2000))
+    count = 2000
     for step in range(20):
-        assert list_jobs(cluster, "PENDING"), f"the stream ended before step {step}"
+        pending = list_jobs(cluster, "PENDING")
+        assert pending, f"the stream ended before step {step}"
+        if len(pending) < 500:  # the steps take longer on a busy host
+            cluster.ssh(build_submission(1, 500, offset=count))
+            count += 500
         if step % 4 in (0, 2):
             resize(cluster, 3 if step % 4 else 4)
         else:
             cluster.run("setup", "test", "--", "--extra-vars", f"slurm_maxjobcount={10001 + step}")
-    check_each_task_ran_once(cluster, 2000)
+    check_each_task_ran_once(cluster, count)
     assert "equeued job" not in cluster.log.read_text().rpartition("sbatch --array=1-2000")[2]
