@@ -59,6 +59,12 @@ def sacct(user):
     return [*csv.DictReader(io.StringIO(user.ssh(f"SLURM_TIME_FORMAT=%s sacct {options}")), delimiter="|")]
 
 
+def describe_run(row):
+    """A health check that finds its node busy is "CANCELLED by UID", and has no start time."""
+    started = int(row["Start"]) if row["Start"].isdigit() else None
+    return row["JobID"], row["User"], row["State"].split()[0], started, int(row["CPUTimeRAW"])
+
+
 def list_states(user, job):
     return [row["State"] for row in sacct(user) if row["JobID"] == job]
 
@@ -113,7 +119,7 @@ def test_usage_of_a_stopped_elastic_cluster_matches_sacct(user):
     assert sorted(
         (job["id"], job["user"], job["state"].upper(), job["started"], job["cpus"] * job["elapsed"])
         for job in usage["jobs"]
-    ) == sorted((r["JobID"], r["User"], r["State"], int(r["Start"]), int(r["CPUTimeRAW"])) for r in runs)
+    ) == sorted(map(describe_run, runs))
     seconds = Counter()
     for row in runs:
         seconds[row["User"]] += int(row["CPUTimeRAW"])
