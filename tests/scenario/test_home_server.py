@@ -122,3 +122,30 @@ def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path
         assert world.records()["a"].home_server == EXPRESSION
         assert "stay on" not in world.ok("setup a")
         assert world.records()["a"].home_server == "compute001"
+
+
+def test_expression_names_the_next_server_once_the_data_is_discarded(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.ok("start a")
+        world.ok("remove-node a compute001 --yes --discard-data")
+        assert world.records()["a"].home_server == "compute002"
+        assert "stay on" not in world.ok("resize a -a 1:compute")
+        assert world.records()["a"].home_server == "compute002"
+        refused = world.run("remove-node a compute002 --yes")
+        assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
+
+
+@pytest.mark.parametrize(("server", "successor"), [("compute001", "compute001"), (EXPRESSION, "compute002")])
+def test_volume_of_a_removed_home_server_moves_to_the_next_server(tmp_path, server, successor):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"] |= {"compute_nodes": 2, "volumes": "data:10:/data"}
+        world.config["setup/test"]["global_var_common_home_server"] = server
+        world.ok("start a")
+        (before,) = world.provider().list_volumes()
+        world.ok("remove-node a compute001 --yes --discard-data")
+        world.ok("resize a -a 1:compute")
+        (after,) = world.provider().list_volumes()
+        assert (after.id, after.uuid) == (before.id, before.uuid)
+        assert after.instance == world.records()["a"].node(successor).instance_id != before.instance
