@@ -1,5 +1,6 @@
 """Output, stored state and recovery after a command receives a signal."""
 
+import contextlib
 import os
 import pty
 import signal
@@ -99,16 +100,23 @@ def test_interrupted_resize_is_resumed_by_start(user, residue):
     carries_on_and_leaves_nothing(user, residue)
 
 
-def test_second_interrupt_exits_immediately_and_kills_ansible(user, residue):
+@contextlib.contextmanager
+def slow_to_stop(user):
+    """Make Ansible ignore SIGTERM, so that the command is still running when a second interrupt arrives."""
     program = user.home / "stubborn"
     program.write_text(f'#!/bin/sh\ntrap "" TERM\n{sys.prefix}/bin/ansible-playbook "$@"\nsleep 600 # "$@"\n')
     program.chmod(0o700)
     config = user.home / ".elasticluster/config"
     usual = config.read_text()
-    with_stubborn = usual.replace("provider=ansible", f"provider=ansible\nansible_command={program}")
-    config.write_text(with_stubborn)
-    starting = Begun(user, "-v", "start", "slurm")
-    starting.hear("Wait for the end")
+    config.write_text(usual.replace("provider=ansible", f"provider=ansible\nansible_command={program}"))
+    yield
+    config.write_text(usual)
+
+
+def test_second_interrupt_exits_immediately_and_kills_ansible(user, residue):
+    with slow_to_stop(user):
+        starting = Begun(user, "-v", "start", "slurm")
+        starting.hear("Wait for the end")
     assert playbooks_of(user)
     starting.process.send_signal(signal.SIGINT)
     starting.hear("Interrupted")
@@ -117,7 +125,6 @@ def test_second_interrupt_exits_immediately_and_kills_ansible(user, residue):
     assert status == 130
     assert not any(hint in said for hint in HINTS)
     wait_for(lambda: not playbooks_of(user), SOON)
-    config.write_text(usual)
     carries_on_and_leaves_nothing(user, residue)
 
 
@@ -143,10 +150,11 @@ def test_closed_terminal_acts_like_interrupt(user, residue):
 
 
 def test_interrupt_restores_terminal_cursor(user, residue):
-    starting, ours = begin_on_terminal(user)
-    seen = b""
-    while b"Wait for the end" not in seen:
-        seen += os.read(ours, 1024)
+    with slow_to_stop(user):
+        starting, ours = begin_on_terminal(user)
+        seen = b""
+        while b"Wait for the end" not in seen:
+            seen += os.read(ours, 1024)
     os.write(ours, b"\x03")
     while b"Interrupted" not in seen:
         seen += os.read(ours, 1024)
