@@ -131,6 +131,7 @@ def test_usage_of_a_stopped_elastic_cluster_matches_sacct(user):
     assert [job["exit_code"] for job in usage["jobs"] if job["name"] == NAME] == [3]
 
     assert (usage["state"], usage["missing"]) == ("stopped", [])
-    assert f"about {usage['cost']:.2f}" in stopped
+    printed = stopped.partition("about ")[2].split()[0]  # amounts below 1 have more decimals
+    assert float(printed) == pytest.approx(usage["cost"], abs=0.005)
     assert usage["cost"] == pytest.approx(36 * usage["node_hours"])
     assert usage["node_hours"] > (usage["stopped"] - usage["created"]) / 3600  # the removed worker counts
