@@ -8,6 +8,8 @@ import pytest
 from elasticluster.playbooks.roles.gridengine.files import job as gridengine
 from elasticluster.playbooks.roles.htcondor.files import job as htcondor
 from elasticluster.playbooks.roles.slurm.files import job as slurm
+from elasticluster.playbooks.run.agent import WATCH_SECONDS
+from elasticluster.playbooks.run.follow_on import JobTree
 
 ME, NOW = getpass.getuser(), 1_800_000_000
 
@@ -57,6 +59,24 @@ def test_htcondor_job_was_cancelled_if_its_user_removed_it_and_no_task_had_faile
     removed = {"JobStatus": htcondor.REMOVED, "RemoveReason": reason, "EnteredCurrentStatus": NOW}
     end = htcondor.describe_end([removed, {"JobStatus": htcondor.COMPLETED, "ExitCode": exit_code}])
     assert (bool(end["error"]), end.get("cancelled_at")) == (True, cancelled_at)
+
+
+@pytest.mark.parametrize(("exited", "is_failure"), [(1, False), (WATCH_SECONDS + 1, False), (60, True)])
+def test_htcondor_job_that_outlives_its_script_between_two_queries_is_no_failure(
+    tmp_path, exited, is_failure
+):
+    removed = {
+        "JobStatus": htcondor.REMOVED,
+        "RemoveReason": f"via condor_rm (by user {ME})",
+        "JobStartDate": NOW - 100,
+        "EnteredCurrentStatus": NOW + exited,
+    }
+    script = {"id": "1", "state": "finished", "ended": NOW}
+    tree = JobTree(tmp_path, "1", {})
+    tree.update(
+        [script, {"id": "2", "state": "finished", "parents": ["1"], **htcondor.describe_end([removed])}]
+    )
+    assert bool(tree.summarize()["failed"]) == is_failure
 
 
 @pytest.mark.parametrize(

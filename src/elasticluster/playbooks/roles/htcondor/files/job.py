@@ -28,6 +28,7 @@ ATTRIBUTES = (
     "ExitBySignal,RemoveReason,EnteredCurrentStatus,JobStartDate"
 )
 CLOCK_SKEW = 600  # seconds
+EXIT_SECONDS = 15  # a removed job that takes longer to exit is seen in the queue by the run's watcher
 ON_MASTER = (7, 12)  # the scheduler and local universes
 ADVICE = {  # by HoldReasonCode
     "6": "Check the script's `#CONDOR` lines",
@@ -97,6 +98,12 @@ def describe_failure(task: dict[str, Any]) -> str:
     return f"exit code {task['ExitCode']}" if task.get("ExitCode") else ""
 
 
+def estimate_removal_time(task: dict[str, Any]) -> int:
+    """Allow for HTCondor replacing the time of a running task's removal with the time of its exit."""
+    changed: int = task.get("EnteredCurrentStatus", 0)
+    return changed - EXIT_SECONDS if changed and "JobStartDate" in task else changed
+
+
 def describe_end(ended: Ads) -> dict[str, Any]:
     """Return the error of a job's ended tasks, and when the user removed them if that is the only error."""
     failed = [task for task in ended if describe_failure(task)]
@@ -104,8 +111,7 @@ def describe_end(ended: Ads) -> dict[str, Any]:
     if others := [task for task in failed if not by_user.match(task.get("RemoveReason", ""))]:
         return {"error": describe_failure(others[0])}
     if failed:
-        removed = max(task.get("EnteredCurrentStatus", 0) for task in failed)
-        return {"error": describe_failure(failed[0]), "cancelled_at": removed}
+        return {"error": describe_failure(failed[0]), "cancelled_at": max(map(estimate_removal_time, failed))}
     return {"error": ""}
 
 
