@@ -5,6 +5,8 @@ import os
 import pytest
 from tests.simulation.world import create_world
 
+from elasticluster.engine import resize
+from elasticluster.exceptions import ClusterError
 from elasticluster.providers import ansible_provider
 
 EXPRESSION = "{{ groups['slurm_worker'][0] }}"
@@ -122,6 +124,36 @@ def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path
         assert world.records()["a"].home_server == EXPRESSION
         assert "stay on" not in world.ok("setup a")
         assert world.records()["a"].home_server == "compute001"
+
+
+def test_expression_that_was_stored_unevaluated_ignores_the_nodes_being_added(tmp_path):
+    expression = "{{ groups.slurm_worker | last }}"
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = expression
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=expression))
+        world.ok("resize a -a 1:compute")
+        refused = world.run("remove-node a compute001 --yes")
+        assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
+
+
+@pytest.mark.parametrize(("server", "successor"), [("compute001", "compute001"), (EXPRESSION, "compute002")])
+def test_start_finishes_an_interrupted_removal_of_the_home_server(tmp_path, monkeypatch, server, successor):
+    def fail(*_args):
+        raise ClusterError("interrupted")
+
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.config["setup/test"]["global_var_common_home_server"] = server
+        world.ok("start a")
+        removed = world.records()["a"].node("compute001").instance_id
+        with monkeypatch.context() as patch:
+            patch.setattr(resize, "delete_nodes", fail)
+            assert "interrupted" in world.run("remove-node a compute001 --yes --discard-data").output
+        world.run("start a")
+        assert removed not in {node.instance_id for node in world.records()["a"].nodes}
+        world.ok("resize a -a 1:compute")
+        assert world.records()["a"].home_server == successor
 
 
 def test_expression_names_the_next_server_once_the_data_is_discarded(tmp_path):

@@ -75,6 +75,8 @@ def add_nodes(
     """
     reject_paused(cluster)
     check_bounds(cluster.without(names), Counter(node.kind for node in cluster.nodes if node.name in names))
+    if server := _find_replacement_home_server(cluster.without(names), context):
+        cluster = replace(cluster, home_server=server)
     operation = Operation.begin(cluster, context, names)
     configured = _is_fully_configured(cluster.without(names))
     configured = configured and not describe_shortage(
@@ -152,7 +154,9 @@ def remove_nodes(
         warn_still_claimed(operation, errors)
         operation.remove(errors)
         errors = {}
-    _replace_removed_home_server(operation)
+    if successor := _find_replacement_home_server(operation.cluster, context):
+        operation.cluster = replace(operation.cluster, home_server=successor)
+        operation.save()
     write_known_hosts(operation)
     stopped = {instance.id for instance in instances if instance.state is InstanceState.STOPPED}
     paused = (replace(n, state=NodeState.PAUSED) for n in operation.cluster.nodes if n.instance_id in stopped)
@@ -160,14 +164,15 @@ def remove_nodes(
     return operation.cluster
 
 
-def _replace_removed_home_server(operation: Operation) -> None:
-    """Store the configured server, so that a new node does not count as the server by reusing its name."""
-    cluster = operation.cluster
-    if cluster.home_server and not cluster.node(cluster.home_server):
-        server = ask_home_server(cluster, operation.context.setup)
-        if cluster.node(server):
-            operation.cluster = replace(cluster, home_server=server)
-            operation.save()
+def _find_replacement_home_server(cluster: ClusterRecord, context: Context) -> str:
+    """Return the configured server if the stored one is a removed node or an expression stored by 2.0.0.
+
+    It must be stored before nodes are added: one could reuse the name, or change the expression's value.
+    """
+    if not cluster.home_server or cluster.node(cluster.home_server):
+        return ""
+    server = ask_home_server(cluster, context.setup)
+    return server if cluster.node(server) else ""
 
 
 def choose_nodes(

@@ -96,14 +96,15 @@ def check_home_server(
     names = [node.name for node in cluster.nodes if node.staying]
     if stored := cluster.home_server:
         server = find_home_server(settings, cluster)
-        if not server or not cluster.nodes:
+        is_leaving = cluster.node(server) and server not in names  # its removal has already been accepted
+        if not server or not cluster.nodes or is_leaving:
             return
         if server in names:
             if cluster.volumes and server != stored and stored in names:
                 yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
         elif is_template(server):  # 2.0.0 stored it unevaluated
             yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
-        elif server == stored or cluster.node(server):
+        elif server == stored:
             yield f"node '{server}' serves /home and cannot be removed"
         else:
             yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
