@@ -118,7 +118,7 @@ def test_browser_notebook_uses_all_engines_and_submits_jobs(
             window.go(file)
             wait_for(lambda: window.run("return document.title") == "JupyterLab")
             window.go(f"http://{urlsplit(address).netloc}/lab/tree/first.ipynb")
-            window.wait_for_text("| Idle")  # its kernel
+            window.wait_for_kernel()
             window.click("//*[@data-command='notebook:run-cell-and-select-next']")
             wait_for(lambda: window.run(OUTPUT).count("\n") > 1)
             assert window.run(OUTPUT).splitlines() == ["compute001 compute001 frontend001", "compute001"]

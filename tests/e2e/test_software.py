@@ -197,7 +197,7 @@ def test_user_logs_in_to_jupyterhub_and_runs_a_notebook(cluster, tmp_path, name,
         log_in(window, address, name, password)
         wait_for(lambda: shows_lab(window), 240)
         window.go(f"http://{urlsplit(address).netloc}/user/{name}/lab/tree/first.ipynb")
-        window.wait_for_text("| Idle")
+        window.wait_for_kernel()
         window.click("//*[@data-command='notebook:run-cell-and-select-next']")
         window.wait_for_text(f"{name} ['{name}']")
 

@@ -154,7 +154,7 @@ def test_browser_runs_a_cell_and_a_job_on_an_elastic_worker(classroom, tmp_path)
         window.click("//*[@id='login_submit']")
         wait_for(lambda: shows(window, "JupyterLab"), 600)
         window.go(f"{login['url']}user/jg2/lab/tree/first.ipynb")
-        window.wait_for_text("| Idle")
+        window.wait_for_kernel()
         for text in ("six times seven is 42", "jg2 on compute001 in /home/jg2"):
             window.click("//*[@data-command='notebook:run-cell-and-select-next']")
             wait_for(lambda: shows(window, text), 900)  # noqa: B023 - used at once

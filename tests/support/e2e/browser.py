@@ -7,6 +7,7 @@ import json
 import os
 import re
 import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -52,17 +53,35 @@ class Browser:
         return call(f"{self._session}/execute/sync", {"script": script, "args": []})
 
     def wait_for_text(self, text: str) -> None:
-        """Wait until the page has loaded and shows a text."""
+        """Wait until the page has loaded and shows a text. A failure reports the page and its console."""
+        messages, shown = [], ""
 
         def is_shown() -> bool:
+            nonlocal shown
+            log = [entry["message"] for entry in call(f"{self._session}/se/log", {"type": "browser"})]
+            messages.extend(log)
+            shown = self.run("return document.body.innerText")
             # Chromium aborts pending requests when the host's interfaces change, as when a container starts.
-            log = call(f"{self._session}/se/log", {"type": "browser"})
-            if any("ERR_NETWORK_CHANGED" in entry["message"] for entry in log):
-                call(f"{self._session}/refresh", {})
+            # If the page's own request is one of them, an error page takes its place.
+            if any("ERR_NETWORK_CHANGED" in message for message in (*log, shown)):
+                self._reload()
                 return False
-            return text in self.run("return document.body.innerText")
+            return text in shown
 
-        wait_for(is_shown)
+        try:
+            wait_for(is_shown)
+        except AssertionError:
+            report = (f"The page does not show {text!r}:", shown[-2000:], "Console:", *messages[-20:])
+            raise AssertionError("\n".join(report)) from None
+
+    def wait_for_kernel(self) -> None:
+        """Wait until a notebook's kernel is idle. Reload once, because JupyterLab can miss that status."""
+        try:
+            self.wait_for_text("| Idle")
+        except AssertionError as error:
+            sys.stderr.write(f"Reloading the notebook. {error}\n")
+            self._reload()
+            self.wait_for_text("| Idle")
 
     def read_errors(self) -> list[str]:
         """Return the console errors since the last call, except those caused by starting containers."""
@@ -80,6 +99,9 @@ class Browser:
         """Save the whole page as a PNG file."""
         image = self._send("Page.captureScreenshot", captureBeyondViewport=True)
         path.write_bytes(base64.b64decode(image["data"]))
+
+    def _reload(self) -> None:
+        call(f"{self._session}/refresh", {})
 
     def _send(self, command: str, **params: Any) -> Any:
         return call(f"{self._session}/goog/cdp/execute", {"cmd": command, "params": params})
