@@ -105,9 +105,9 @@ def test_usage_of_a_stopped_elastic_cluster_matches_sacct(user):
     user.ok("autoscale", "slurm", "--once")
     wait_for(lambda: list_states(user, again) == ["RUNNING"], 300)
     user.ssh(f"sudo scontrol requeue {again}")
-    wait_for(
-        lambda: user.run("ssh", "slurm", "--", f"sudo scontrol update job={again} start=now").returncode == 0
-    )
+    # When the first run has been cleaned up, Slurm postpones the second by two minutes.
+    wait_for(lambda: user.ssh(f"squeue --noheader --format=%T --jobs={again}").strip() == "PENDING")
+    user.ssh(f"sudo scontrol update job={again} start=now")
     wait_for(lambda: list_states(user, again) == ["REQUEUED", "COMPLETED"], 300)
     wait_for(lambda: not {row["State"] for row in sacct(user)} & {"PENDING", "RUNNING"}, 300)
     user.ok("remove-node", "--yes", "slurm", "compute001")
