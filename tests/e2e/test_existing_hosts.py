@@ -165,7 +165,8 @@ def test_only_one_of_two_competing_clusters_claims_a_host(make_user, hosts):
 def test_hosts_claimed_by_a_killed_start_command_can_be_reused_or_released(make_user, hosts, restart):
     user = make_user()
     command = [sys.executable, "-c", CLAIM_WITHOUT_RESULT, "start", "lab", "--yes"]
-    assert subprocess.run(command, env=user.environment(), check=False, **QUIET).returncode == -signal.SIGKILL
+    killed = subprocess.run(command, env=user.environment(), check=False, **QUIET)
+    assert killed.returncode == -signal.SIGKILL
     assert any(host.is_claimed() for host in hosts)
     if restart:
         user.ok("start", "lab", "--yes", "--no-setup")
@@ -383,7 +384,8 @@ def test_documented_python_example_releases_its_hosts(new_user, lab, hosts, tmp_
         assert old in program
         program = program.replace(old, new)
     command, environment = [sys.executable, "-c", program], new_user().environment()
-    assert subprocess.check_output(command, env=environment, cwd=tmp_path, text=True) == ""
+    printed = subprocess.check_output(command, env=environment, cwd=tmp_path, text=True)
+    assert printed == ""
     assert not any(host.is_claimed() for host in hosts)
 
 

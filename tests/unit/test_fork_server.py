@@ -27,7 +27,8 @@ def test_commands_run_concurrently_and_die_with_their_client(tmp_path):
     )
     with subprocess.Popen([*build_cli_command(env), "stuck"], env=env, stdout=subprocess.PIPE) as client:
         assert client.stdout.readline() == b"waiting\n"
-        assert run_cli(["--version"], env=os.environ).returncode == 0
+        other = run_cli(["--version"], env=os.environ)
+        assert other.returncode == 0
         client.kill()
         assert client.stdout.read() == b""
 
@@ -35,4 +36,5 @@ def test_commands_run_concurrently_and_die_with_their_client(tmp_path):
 def test_another_copy_of_the_package_takes_precedence(tmp_path):
     (tmp_path / "elasticluster").mkdir()
     (tmp_path / "elasticluster/__init__.py").write_text("raise SystemExit(42)")
-    assert run_cli([], env=os.environ | {"PYTHONPATH": str(tmp_path)}).returncode == 42
+    done = run_cli([], env=os.environ | {"PYTHONPATH": str(tmp_path)})
+    assert done.returncode == 42

@@ -354,7 +354,8 @@ def test_environment_cannot_disable_host_key_checking(
 ) -> None:
     without = environment(Path("/run"), settings, job)
     monkeypatch.setenv(f"ANSIBLE_{name}", "-o StrictHostKeyChecking=no")
-    assert environment(Path("/run"), settings, job) == without
+    changed = environment(Path("/run"), settings, job).items() ^ without.items()
+    assert changed == set()
 
 
 def test_setup_section_overrides_ssh_arguments(job: SetupJob, settings: Settings) -> None:

@@ -163,12 +163,14 @@ def test_hide_variables_affects_only_the_current_thread(monkeypatch: pytest.Monk
     keys = cloud_keys("ec2_boto")[0]
     elsewhere: list[dict[str, str]] = []
     with environment.hide_variables():
-        assert (environment.read_fallbacks(keys, {}), environment.get_environ()) == ({}, {})
+        names = [*environment.read_fallbacks(keys, {}), *environment.get_environ()]
+        assert names == []
         thread = threading.Thread(target=lambda: elsewhere.append(environment.read_fallbacks(keys, {})))
         thread.start()
         thread.join()
     assert elsewhere == [{"ec2_secret_key": "s"}]  # other threads make providers of their own
-    assert environment.get_environ() is os.environ
+    is_restored = environment.get_environ() is os.environ  # a failed assertion would print the values
+    assert is_restored
 
 
 @pytest.mark.parametrize(

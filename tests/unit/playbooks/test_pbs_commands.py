@@ -234,11 +234,11 @@ def test_job_receives_only_requested_variables(node: Path) -> None:
         qsub(node, "#!/bin/sh\n#PBS -l select=1:ncpus=4\n", "-v", r"A=1,B=x\,y,OWN")
         few = (node / "env").read_text().splitlines()
         qsub(node, "#!/bin/sh\n", "-V")
-        everything = (node / "env").read_text().splitlines()
+        exported = [line for line in (node / "env").read_text().splitlines() if line.startswith("OWN=")]
     finally:
         del os.environ["OWN"]
     assert {"A=1", "B=x,y", "OWN=mine", f"PBS_O_HOME={node}/home", "OMP_NUM_THREADS=4"} <= {*few}
-    assert "OWN=mine" in everything
+    assert exported == ["OWN=mine"]
     qsub(node, "#!/bin/sh\n#PBS -v A=1\n#PBS -v B=2 -l nodes=1:ppn=4\n")
     few = (node / "env").read_text().splitlines()
     assert {"A=1", "B=2"} <= {*few}
