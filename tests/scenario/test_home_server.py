@@ -126,13 +126,28 @@ def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path
         assert world.records()["a"].home_server == "compute001"
 
 
-def test_expression_that_was_stored_unevaluated_ignores_the_nodes_being_added(tmp_path):
+def add_worker_by_command(world):
+    world.ok("resize a -a 1:compute")
+
+
+def add_worker_from_python(world):
+    def add(creator):
+        cluster = creator.load_cluster("a")
+        cluster.add_node("compute", "any", "admin", "small", "default")
+        cluster.start()
+        cluster.setup()
+
+    assert world.call(add).code == 0
+
+
+@pytest.mark.parametrize("add_worker", [add_worker_by_command, add_worker_from_python])
+def test_expression_that_was_stored_unevaluated_ignores_the_nodes_being_added(tmp_path, add_worker):
     expression = "{{ groups.slurm_worker | last }}"
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"]["global_var_common_home_server"] = expression
         world.ok("start a")
         world.rewrite_record("a", lambda record: record.update(home_server=expression))
-        world.ok("resize a -a 1:compute")
+        add_worker(world)
         refused = world.run("remove-node a compute001 --yes")
         assert (refused.code != 0, "/home" in refused.output) == (True, True), refused.output
 

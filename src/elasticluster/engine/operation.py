@@ -124,7 +124,7 @@ class Operation:
         nodes = tuple(
             _reset_failure(node) if names is None or node.name in names else node for node in cluster.nodes
         )
-        return cls(replace(cluster, nodes=nodes, ready=False), context)
+        return cls(update_home_server(replace(cluster, nodes=nodes, ready=False), context.setup), context)
 
     def update(self, changed: Iterable[NodeRecord]) -> None:
         """Store changed nodes, then apply them in memory. Thread-safe.
@@ -215,6 +215,18 @@ def ask_home_server(cluster: ClusterRecord, setup: SetupProvider) -> str:
     """Return the ``/home`` server according to the setup provider, or an empty string."""
     no_key = KeyPair(name="", public_path="", private_path="")
     return setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
+
+
+def update_home_server(cluster: ClusterRecord, setup: SetupProvider) -> ClusterRecord:
+    """Use the configured server if the stored one is a removed node, or an expression stored by 2.0.0.
+
+    This must precede the start of new nodes, which could reuse the name or change the expression's value.
+    """
+    if not cluster.home_server or cluster.node(cluster.home_server):
+        return cluster
+    existing = cluster.without([node.name for node in cluster.nodes if not node.requested])
+    server = ask_home_server(existing, setup)
+    return replace(cluster, home_server=server) if existing.node(server) else cluster
 
 
 def reject_bake_cluster(cluster: ClusterRecord) -> None:

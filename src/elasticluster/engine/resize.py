@@ -23,7 +23,7 @@ from elasticluster.engine.inspection.status import read_status
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.launch.rollback import rollback_instances
 from elasticluster.engine.limits.reconcile import reconcile
-from elasticluster.engine.operation import Context, Operation, ask_home_server, with_address
+from elasticluster.engine.operation import Context, Operation, update_home_server, with_address
 from elasticluster.engine.plan import plan_start
 from elasticluster.engine.removal.checks import (
     FORCE_HINT,
@@ -75,8 +75,6 @@ def add_nodes(
     """
     reject_paused(cluster)
     check_bounds(cluster.without(names), Counter(node.kind for node in cluster.nodes if node.name in names))
-    if server := _find_replacement_home_server(cluster.without(names), context):
-        cluster = replace(cluster, home_server=server)
     operation = Operation.begin(cluster, context, names)
     configured = _is_fully_configured(cluster.without(names))
     configured = configured and not describe_shortage(
@@ -154,25 +152,14 @@ def remove_nodes(
         warn_still_claimed(operation, errors)
         operation.remove(errors)
         errors = {}
-    if successor := _find_replacement_home_server(operation.cluster, context):
-        operation.cluster = replace(operation.cluster, home_server=successor)
+    if (updated := update_home_server(operation.cluster, context.setup)) is not operation.cluster:
+        operation.cluster = updated
         operation.save()
     write_known_hosts(operation)
     stopped = {instance.id for instance in instances if instance.state is InstanceState.STOPPED}
     paused = (replace(n, state=NodeState.PAUSED) for n in operation.cluster.nodes if n.instance_id in stopped)
     _raise_failures(operation.cluster.with_nodes(*paused) if kept else cluster, failures, errors, kept)
     return operation.cluster
-
-
-def _find_replacement_home_server(cluster: ClusterRecord, context: Context) -> str:
-    """Return the configured server if the stored one is a removed node or an expression stored by 2.0.0.
-
-    It must be stored before nodes are added: one could reuse the name, or change the expression's value.
-    """
-    if not cluster.home_server or cluster.node(cluster.home_server):
-        return ""
-    server = ask_home_server(cluster, context.setup)
-    return server if cluster.node(server) else ""
 
 
 def choose_nodes(

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from elasticluster._util.parsing import quote
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.model import ClusterRecord, Json
+from elasticluster.model import ClusterRecord, Json, NodeState
 from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
@@ -96,7 +96,8 @@ def check_home_server(
     names = [node.name for node in cluster.nodes if node.staying]
     if stored := cluster.home_server:
         server = find_home_server(settings, cluster)
-        is_leaving = cluster.node(server) and server not in names  # its removal has already been accepted
+        node = cluster.node(server)
+        is_leaving = node and node.state is NodeState.LEAVING  # its removal has already been accepted
         if not server or not cluster.nodes or is_leaving:
             return
         if server in names:
@@ -104,7 +105,7 @@ def check_home_server(
                 yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
         elif is_template(server):  # 2.0.0 stored it unevaluated
             yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
-        elif server == stored:
+        elif server == stored or node:
             yield f"node '{server}' serves /home and cannot be removed"
         else:
             yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
