@@ -313,6 +313,7 @@ def test_killed_program_leaves_no_process_or_socket_although_its_command_hangs(t
 def test_idle_program_reconnects_after_the_system_has_cleaned_its_temporary_files(runner, target):
     for node in (target, replace(target, name="compute002")):
         multiplexing.terminate(path := get_socket(runner, node))  # as the idle timeout does
+    assert poll(lambda: not any(map(Path.is_socket, path.parents[1].rglob("*"))), 30)  # ssh deletes them
     shutil.rmtree(path.parents[1])
     assert runner.output(target, "echo again", 60) == "again\n"
 
