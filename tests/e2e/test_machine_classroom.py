@@ -49,6 +49,7 @@ RUN sed -i 's/wait_up(10)/wait_up(600)/; s/wait_timeout = 15/wait_timeout = 900/
     /opt/jupyterhub/lib/python3*/site-packages/jupyterhub/proxy.py
 """
 GREEDY = "data = [b'x' * 2**25 for _ in range(1000)]"
+EVIDENCE = "sudo dmesg | grep -E 'oom|Killed'; sudo journalctl --lines=40 --unit='jupyter*'"
 TIMEOUT = 3600
 
 
@@ -88,6 +89,8 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
 
                 with pytest.raises(KernelDiedError):
                     greedy.run(GREEDY)
+                # Otherwise it restarts meanwhile, and can make Linux kill the next largest process too.
+                assert greedy.request("DELETE", f"/user/guest01/api/kernels/{greedy.kernel}").ok
                 login = subprocess.run(
                     [*ssh, "-i", key, "-l", "guest01", f'python3 -c "{GREEDY}"; exit $?'], check=False
                 )
@@ -95,7 +98,7 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
 
                 assert other.run("print(answer)") == "42"
                 assert other.run("!srun --quiet id -un") == "guest02"
-                assert teacher.ssh(services) == before
+                assert teacher.ssh(services) == before, teacher.ssh(EVIDENCE)
                 kills = teacher.ssh("sudo dmesg | grep -o 'oom-kill:.*'").splitlines()
                 assert len(kills) >= 2
                 assert all("oom_memcg=/user.slice/user-20001.slice," in line for line in kills), kills
