@@ -66,8 +66,14 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
         student = Student(url, login["user"], timeout=TIMEOUT)
         assert student.log_in(login["password"]) == 302
         student.start_kernel()
+        wait_for(lambda: is_answering(student), 900)
         assert student.run("answer = 42; print(answer)") == "42"
         return student
+
+    def is_answering(student):
+        # The server closes the connection after a minute, and under emulation a kernel can need longer.
+        with suppress(KernelDiedError):
+            return student.run("print(1)") == "1"
 
     def is_forwarded():
         with suppress(requests.ConnectionError):
