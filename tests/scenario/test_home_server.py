@@ -165,8 +165,9 @@ def test_start_finishes_an_interrupted_removal_of_the_home_server(tmp_path, monk
         with monkeypatch.context() as patch:
             patch.setattr(resize, "delete_nodes", fail)
             assert "interrupted" in world.run("remove-node a compute001 --yes --discard-data").output
-        world.run("start a")
+        world.ok("start a")
         assert removed not in {node.instance_id for node in world.records()["a"].nodes}
+        assert removed not in {instance.id for instance in world.provider().list_instances()}
         world.ok("resize a -a 1:compute")
         assert world.records()["a"].home_server == successor
 
