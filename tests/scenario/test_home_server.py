@@ -1,13 +1,17 @@
 """The node that serves /home."""
 
 import os
+from dataclasses import replace
 
 import pytest
 from tests.simulation.world import create_world
+from tests.support.fakes import FakeNetwork
 
 from elasticluster.engine import resize
 from elasticluster.exceptions import ClusterError
+from elasticluster.model import Failure, Layer
 from elasticluster.providers import ansible_provider
+from elasticluster.ssh.probe import ParamikoProber
 
 EXPRESSION = "{{ groups['slurm_worker'][0] }}"
 
@@ -126,6 +130,42 @@ def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path
         assert world.records()["a"].home_server == "compute001"
 
 
+@pytest.mark.parametrize("stored", ["compute002", EXPRESSION], ids=["name", "as 2.0.0 did"])
+def test_expression_ignores_a_node_that_never_started(tmp_path, monkeypatch, stored):
+    network = FakeNetwork(deaf={"compute001": Failure(layer=Layer.TIMED_OUT, message="no answer")})
+
+    def probe(targets):
+        return network.probe([replace(target, host_keys=("ssh-ed25519 AAAA",)) for target in targets])
+
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"] |= {"compute_nodes": 2, "compute_nodes_min": 1}
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        with monkeypatch.context() as patch:
+            patch.setattr(ParamikoProber, "probe", staticmethod(probe))
+            world.run("start a")
+        assert world.records()["a"].home_server == "compute002"
+        world.rewrite_record("a", lambda record: record.update(home_server=stored))
+        assert "copy of /home" in world.run("remove-node a compute002 --yes").output
+        world.ok("setup a")
+        assert world.records()["a"].node("compute001").usable
+        assert world.records()["a"].home_server == "compute002"
+
+
+def test_expression_that_was_stored_unevaluated_counts_a_node_whose_check_failed(tmp_path):
+    def fail_check(record):
+        node = next(node for node in record["nodes"] if node["name"] == "compute001")
+        node.update(state="down", failure={"layer": "check", "message": "no answer", "evidence": ""})
+        record.update(home_server=EXPRESSION)
+
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.ok("start a")
+        world.rewrite_record("a", fail_check)
+        world.ok("setup a")
+        assert world.records()["a"].home_server == "compute001"
+
+
 def add_worker_by_command(world):
     world.ok("resize a -a 1:compute")
 
@@ -165,6 +205,8 @@ def test_start_finishes_an_interrupted_removal_of_the_home_server(tmp_path, monk
         with monkeypatch.context() as patch:
             patch.setattr(resize, "delete_nodes", fail)
             assert "interrupted" in world.run("remove-node a compute001 --yes --discard-data").output
+        assert "run `remove-node` again" in world.run("resize a -a 1:compute").output
+        assert len(world.provider().list_instances()) == 3
         world.ok("start a")
         assert removed not in {node.instance_id for node in world.records()["a"].nodes}
         assert removed not in {instance.id for instance in world.provider().list_instances()}

@@ -121,10 +121,11 @@ class Operation:
         request to resume them.
         """
         reject_bake_cluster(cluster)
+        cluster = update_home_server(cluster, context.setup)  # first: it depends on how nodes failed
         nodes = tuple(
             _reset_failure(node) if names is None or node.name in names else node for node in cluster.nodes
         )
-        return cls(update_home_server(replace(cluster, nodes=nodes, ready=False), context.setup), context)
+        return cls(replace(cluster, nodes=nodes, ready=False), context)
 
     def update(self, changed: Iterable[NodeRecord]) -> None:
         """Store changed nodes, then apply them in memory. Thread-safe.

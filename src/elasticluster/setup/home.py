@@ -8,11 +8,11 @@ from __future__ import annotations
 import contextlib
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from elasticluster._util.parsing import quote
 from elasticluster.engine.ssh_targets import login_node
-from elasticluster.model import ClusterRecord, Json, NodeState
+from elasticluster.model import ClusterRecord, Json, Layer, NodeRecord, NodeState
 from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
@@ -47,24 +47,37 @@ def resolve_home_server(
     """Evaluate ``common_home_server`` if it depends only on ``groups`` and the other variables.
 
     The node must be known before Ansible runs, to attach volumes to it and to keep it from being removed.
+    Like the inventory, ``groups`` omits nodes that have not started, unless no name results without them.
     """
     if not is_template(variables.get(_VARIABLE)):
         return variables
     if cluster.node(cluster.home_server or ""):  # the files are there, whatever the expression yields now
         return {**variables, _VARIABLE: cluster.home_server}
+    for nodes in ([node for node in cluster.nodes if _has_started(node)], cluster.nodes):
+        if cluster.node(name := _evaluate(variables, settings, nodes)):
+            return {**variables, _VARIABLE: name}
+    return variables
+
+
+def _has_started(node: NodeRecord) -> bool:
+    if node.state is NodeState.DOWN:
+        return node.failure is not None and node.failure.layer in (Layer.SETUP, Layer.CHECK)
+    return node.state not in (NodeState.PLANNED, NodeState.CREATING, NodeState.RUNNING)
+
+
+def _evaluate(variables: Mapping[str, Json], settings: Settings, nodes: Sequence[NodeRecord]) -> str:
     from jinja2 import StrictUndefined
     from jinja2.sandbox import SandboxedEnvironment
 
-    members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in cluster.nodes]
+    members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in nodes]
     known = {*settings.catalog.groups}.union(*(names for _, names in members))
     parts = {name: (name,) for name in known} | {**settings.catalog.older}
     groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
     try:
         template = SandboxedEnvironment(undefined=StrictUndefined).from_string(str(variables[_VARIABLE]))
-        name = template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
+        return template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
     except Exception:  # noqa: BLE001 - an expression can raise anything; `check_home_server` reports it
-        return variables
-    return {**variables, _VARIABLE: name} if cluster.node(name) else variables
+        return ""
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -94,22 +107,9 @@ def check_home_server(
     settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
 ) -> Iterator[str]:
     names = [node.name for node in cluster.nodes if node.staying]
-    if stored := cluster.home_server:
-        server = find_home_server(settings, cluster)
-        node = cluster.node(server)
-        is_leaving = node and node.state is NodeState.LEAVING  # its removal has already been accepted
-        if not server or not cluster.nodes or is_leaving:
-            return
-        if server in names:
-            if cluster.volumes and server != stored and stored in names:
-                yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
-        elif is_template(server):  # 2.0.0 stored it unevaluated
-            yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
-        elif server == stored or node:
-            yield f"node '{server}' serves /home and cannot be removed"
-        else:
-            yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
-    elif stored is None and names and not cluster.bake:  # the first setup stores the name
+    if cluster.home_server and cluster.nodes:
+        yield from _check_stored_server(settings, cluster, names)
+    elif cluster.home_server is None and names and not cluster.bake:  # the first setup stores the name
         server = _read_variable(settings, cluster) or ""
         if not server or server in names:
             return
@@ -117,6 +117,29 @@ def check_home_server(
         wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)
         if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
             yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
+
+
+def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequence[str]) -> Iterator[str]:
+    stored = cluster.home_server
+    server = find_home_server(settings, cluster)
+    node = cluster.node(server)
+    if not server:
+        return
+    if node and node.state is NodeState.LEAVING:  # its removal has already been accepted
+        if any(other.state is NodeState.PLANNED for other in cluster.nodes):
+            yield f"node '{server}' serves /home and is being removed: run `remove-node` again first"
+    elif server in names:
+        if cluster.volumes and server != stored and stored in names:
+            yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
+    elif is_template(server):  # 2.0.0 stored it unevaluated
+        yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
+    elif server == stored or node:
+        yield (
+            f"node '{server}' serves /home and cannot be removed; if it has already gone, "
+            f"add it again or set {_VARIABLE} to another node"
+        )
+    else:
+        yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"
 
 
 def is_home_on_nfs(variables: Mapping[str, Json], facts: Mapping[str, Json]) -> bool:
