@@ -95,7 +95,7 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
 
                 with pytest.raises(KernelDiedError):
                     greedy.run(GREEDY)
-                # Otherwise it restarts meanwhile, and can make Linux kill the next largest process too.
+                # Otherwise it restarts meanwhile, and competes for the student's memory.
                 assert greedy.request("DELETE", f"/user/guest01/api/kernels/{greedy.kernel}").ok
                 login = subprocess.run(
                     [*ssh, "-i", key, "-l", "guest01", f'python3 -c "{GREEDY}"; exit $?'], check=False
