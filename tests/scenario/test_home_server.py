@@ -130,25 +130,63 @@ def test_expression_that_was_stored_unevaluated_is_replaced_by_the_name(tmp_path
         assert world.records()["a"].home_server == "compute001"
 
 
-@pytest.mark.parametrize("stored", ["compute002", EXPRESSION], ids=["name", "as 2.0.0 did"])
-def test_expression_ignores_a_node_that_never_started(tmp_path, monkeypatch, stored):
+def start_without_first_worker(world, monkeypatch):
     network = FakeNetwork(deaf={"compute001": Failure(layer=Layer.TIMED_OUT, message="no answer")})
 
     def probe(targets):
         return network.probe([replace(target, host_keys=("ssh-ed25519 AAAA",)) for target in targets])
 
+    world.config["cluster/a"] |= {"compute_nodes": 3, "compute_nodes_min": 1}
+    world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+    with monkeypatch.context() as patch:
+        patch.setattr(ParamikoProber, "probe", staticmethod(probe))
+        world.run("start a")
+
+
+def test_expression_ignores_a_node_that_never_started(tmp_path, monkeypatch):
     with create_world("fake", tmp_path) as world:
-        world.config["cluster/a"] |= {"compute_nodes": 2, "compute_nodes_min": 1}
-        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
-        with monkeypatch.context() as patch:
-            patch.setattr(ParamikoProber, "probe", staticmethod(probe))
-            world.run("start a")
-        assert world.records()["a"].home_server == "compute002"
-        world.rewrite_record("a", lambda record: record.update(home_server=stored))
+        start_without_first_worker(world, monkeypatch)
         assert "copy of /home" in world.run("remove-node a compute002 --yes").output
         world.ok("setup a")
         assert world.records()["a"].node("compute001").usable
         assert world.records()["a"].home_server == "compute002"
+
+
+@pytest.mark.parametrize(
+    ("first_started", "server_stopped", "candidates"),
+    [
+        (False, False, ["compute001", "compute002"]),
+        (True, True, ["compute001", "compute002"]),
+        (False, True, ["compute001", "compute002", "compute003"]),
+    ],
+    ids=["a node never started", "the server has stopped", "both"],
+)
+def test_stored_expression_that_depends_on_a_down_node_must_be_replaced_by_a_name(
+    tmp_path, monkeypatch, first_started, server_stopped, candidates
+):
+    with create_world("fake", tmp_path) as world:
+        if first_started:
+            world.config["cluster/a"]["compute_nodes"] = 3
+            world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+            world.ok("start a")
+        else:
+            start_without_first_worker(world, monkeypatch)
+        cluster = world.records()["a"]
+        server = cluster.node(cluster.home_server)
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))  # as 2.0.0 did
+        if server_stopped:
+            world.provider().pause_instances([server.instance_id])
+            world.run("list-nodes a --update")
+        for command in ("start a", "setup a", "resize a -a 1:compute"):
+            refused = world.run(command)
+            assert f"serves /home ({' or '.join(candidates)})" in refused.output, command
+            assert world.records()["a"].home_server == EXPRESSION
+        for name in candidates:
+            assert "copy of /home" in world.run(f"remove-node a {name} --yes").output
+        world.config["setup/test"]["global_var_common_home_server"] = server.name
+        world.ok("start a")
+        assert world.records()["a"].home_server == server.name
+        assert world.records()["a"].node(server.name).instance_id == server.instance_id
 
 
 def test_expression_that_was_stored_unevaluated_counts_a_node_whose_check_failed(tmp_path):

@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
 from elasticluster._util.parsing import quote
 from elasticluster.engine.ssh_targets import login_node
@@ -47,16 +47,36 @@ def resolve_home_server(
     """Evaluate ``common_home_server`` if it depends only on ``groups`` and the other variables.
 
     The node must be known before Ansible runs, to attach volumes to it and to keep it from being removed.
-    Like the inventory, ``groups`` omits nodes that have not started, unless no name results without them.
+    The expression is left as it is unless it can mean only one node.
     """
+    names = _list_candidates(variables, settings, cluster)
+    return {**variables, _VARIABLE: names.pop()} if len(names) == 1 else variables
+
+
+def list_home_holders(settings: Settings, cluster: ClusterRecord) -> list[str]:
+    """Return the server and every other node that may hold the files in ``/home``."""
+    names = {find_home_server(settings, cluster), cluster.home_server or ""}
+    for variables in settings.kind_vars.values():
+        names |= _list_candidates(variables, settings, cluster)
+    return sorted(node.name for node in cluster.nodes if node.name in names)
+
+
+def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster: ClusterRecord) -> set[str]:
+    """Return the nodes that an expression in ``common_home_server`` can mean."""
     if not is_template(variables.get(_VARIABLE)):
-        return variables
-    if cluster.node(cluster.home_server or ""):  # the files are there, whatever the expression yields now
-        return {**variables, _VARIABLE: cluster.home_server}
-    for nodes in ([node for node in cluster.nodes if _has_started(node)], cluster.nodes):
-        if cluster.node(name := _evaluate(variables, settings, nodes)):
-            return {**variables, _VARIABLE: name}
-    return variables
+        return set()
+    if server := cluster.node(cluster.home_server or ""):  # the files are there, whatever it yields now
+        return {server.name}
+
+    def evaluate(others: Collection[str] = ()) -> set[str]:
+        nodes = [node for node in cluster.nodes if _has_started(node) or node.name in others]
+        return {name} if cluster.node(name := _evaluate(variables, settings, nodes)) else set()
+
+    names = evaluate()
+    if is_template(cluster.home_server):  # 2.0.0 stored it, but not whether a down node was ever set up
+        uncertain = {node.name for node in cluster.nodes if node.requested and not _has_started(node)}
+        names = names.union(evaluate(uncertain), *(evaluate({name}) for name in uncertain))
+    return names or evaluate({node.name for node in cluster.nodes})
 
 
 def _has_started(node: NodeRecord) -> bool:
@@ -132,7 +152,9 @@ def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequ
         if cluster.volumes and server != stored and stored in names:
             yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
     elif is_template(server):  # 2.0.0 stored it unevaluated
-        yield f"{_VARIABLE}: expected the name of the node that serves /home, not {quote(server)}"
+        holders = list_home_holders(settings, cluster)
+        choice = f" ({' or '.join(holders)})" if holders else ""
+        yield f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}"
     elif server == stored or node:
         yield (
             f"node '{server}' serves /home and cannot be removed; if it has already gone, "

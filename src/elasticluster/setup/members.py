@@ -14,7 +14,7 @@ from elasticluster.engine.inspection.systems import BATCH, HOME, StoredData
 from elasticluster.engine.ports import Clock, SetupJob
 from elasticluster.exceptions import SetupProviderError
 from elasticluster.model import ClusterRecord, Failure, Json, Layer, NodeState, SetupResult
-from elasticluster.setup.home import find_home_server
+from elasticluster.setup.home import list_home_holders
 from elasticluster.setup.inventory import get_active_nodes, get_nodes_to_notify, group_members
 from elasticluster.setup.runner import PlaybookRun, play, set_up
 from elasticluster.setup.settings import BUSY, LEAVE, REFUSE, SITE, Settings
@@ -40,10 +40,8 @@ def list_stored_data(settings: Settings, cluster: ClusterRecord) -> list[StoredD
     members = group_members([node for node in cluster.nodes if node.staying], settings)
     stored = []
     if cluster.home_server:
-        servers = {find_home_server(settings, cluster)}
-        if cluster.node(cluster.home_server):  # the files stay there if the configuration names another
-            servers.add(cluster.home_server)
-        stored += [StoredData(description=HOME, nodes=(name,)) for name in sorted(servers)]
+        candidates = list_home_holders(settings, cluster)
+        stored += [StoredData(description=HOME, nodes=(name,)) for name in candidates]
     for system in settings.systems:
         holders = tuple(dict.fromkeys(name for group in system.holds_data for name in members[group]))
         stored.append(StoredData(description=f"the {system.name} file system", nodes=holders, movable=True))
