@@ -100,6 +100,7 @@ jobs:
           - mac
           - openstack
           - packaging
+          - simulation
           - slurm
           - ssh
           - vm

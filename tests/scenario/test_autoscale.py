@@ -30,6 +30,8 @@ from elasticluster.setup import demand
 from elasticluster.setup.settings import PLAYBOOKS
 from elasticluster.ssh.probe import ParamikoProber
 
+pytestmark = pytest.mark.integration
+
 COLLECTOR = runpy.run_path(str(PLAYBOOKS / "roles/prometheus/files/systems.py"))
 ONCE = "autoscale a --once"
 MAXIMUM = 4

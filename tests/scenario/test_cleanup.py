@@ -35,7 +35,7 @@ from elasticluster.model import Failure, InstanceState, Layer, NodeState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 SCHEDULER = """
 import json, os, subprocess, sys

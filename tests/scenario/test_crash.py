@@ -21,6 +21,8 @@ from elasticluster.model import InstanceState, NodeRecord, Verdict
 from elasticluster.naming import new_uuid
 from elasticluster.state.store import DiskStore
 
+pytestmark = pytest.mark.integration
+
 
 class Killed(BaseException):
     """Simulates the death of the process."""

@@ -35,7 +35,7 @@ from elasticluster.playbooks.nodelib import poll
 from elasticluster.playbooks.run import agent, tree
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 SCHEDULER = """
 import json, subprocess, sys

@@ -15,7 +15,7 @@ from elasticluster.cluster._run import transfer
 from elasticluster.cluster._run.remote import DisconnectedError, Remote
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 SCHEDULER = """
 import json, subprocess, sys

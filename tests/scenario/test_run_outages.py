@@ -16,7 +16,7 @@ from elasticluster.playbooks.run import agent
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.errors import NoResponseError
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 # An action sleeps while a file with its name exists.
 SCHEDULER = """
