@@ -153,16 +153,17 @@ def test_expression_ignores_a_node_that_never_started(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("first_started", "server_stopped", "candidates"),
+    ("first_started", "stopped", "candidates"),
     [
-        (False, False, ["compute001", "compute002"]),
-        (True, True, ["compute001", "compute002"]),
-        (False, True, ["compute001", "compute002", "compute003"]),
+        (False, "", ["compute001", "compute002"]),
+        (True, "server", ["compute001", "compute002"]),
+        (False, "server", ["compute001", "compute002", "compute003"]),
+        (False, "cluster", ["compute001", "compute002", "compute003"]),
     ],
-    ids=["a node never started", "the server has stopped", "both"],
+    ids=["a node never started", "the server has stopped", "both", "the cluster is paused"],
 )
 def test_stored_expression_that_depends_on_a_down_node_must_be_replaced_by_a_name(
-    tmp_path, monkeypatch, first_started, server_stopped, candidates
+    tmp_path, monkeypatch, first_started, stopped, candidates
 ):
     with create_world("fake", tmp_path) as world:
         if first_started:
@@ -174,19 +175,34 @@ def test_stored_expression_that_depends_on_a_down_node_must_be_replaced_by_a_nam
         cluster = world.records()["a"]
         server = cluster.node(cluster.home_server)
         world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))  # as 2.0.0 did
-        if server_stopped:
+        if stopped == "server":
             world.provider().pause_instances([server.instance_id])
             world.run("list-nodes a --update")
-        for command in ("start a", "setup a", "resize a -a 1:compute"):
+        elif stopped == "cluster":
+            world.ok("pause a --yes")
+        instances = world.provider().list_instances()
+        for command in ("start a", "resume a", "setup a"):
             refused = world.run(command)
-            assert f"serves /home ({' or '.join(candidates)})" in refused.output, command
+            assert f"serves /home (one of {', '.join(candidates)})" in refused.output, command
             assert world.records()["a"].home_server == EXPRESSION
+        assert world.run("resize a -a 1:compute").code != 0
+        assert world.provider().list_instances() == instances
         for name in candidates:
             assert "copy of /home" in world.run(f"remove-node a {name} --yes").output
         world.config["setup/test"]["global_var_common_home_server"] = server.name
         world.ok("start a")
         assert world.records()["a"].home_server == server.name
         assert world.records()["a"].node(server.name).instance_id == server.instance_id
+
+
+def test_paused_cluster_resumes_if_its_stored_expression_can_mean_only_one_node(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))
+        world.ok("pause a --yes")
+        world.ok("resume a")
+        assert world.records()["a"].home_server == "compute001"
 
 
 def test_expression_that_was_stored_unevaluated_counts_a_node_whose_check_failed(tmp_path):

@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from elasticluster._util.parsing import quote
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord, Json, Layer, NodeRecord, NodeState
+from elasticluster.naming import format_names
 from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
@@ -68,15 +69,23 @@ def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster:
     if server := cluster.node(cluster.home_server or ""):  # the files are there, whatever it yields now
         return {server.name}
 
-    def evaluate(others: Collection[str] = ()) -> set[str]:
-        nodes = [node for node in cluster.nodes if _has_started(node) or node.name in others]
-        return {name} if cluster.node(name := _evaluate(variables, settings, nodes)) else set()
+    def evaluate(members: Collection[str]) -> set[str]:
+        name = _evaluate(variables, settings, [node for node in cluster.nodes if node.name in members])
+        return {name} if cluster.node(name) else set()
 
-    names = evaluate()
-    if is_template(cluster.home_server):  # 2.0.0 stored it, but not whether a down node was ever set up
-        uncertain = {node.name for node in cluster.nodes if node.requested and not _has_started(node)}
-        names = names.union(evaluate(uncertain), *(evaluate({name}) for name in uncertain))
-    return names or evaluate({node.name for node in cluster.nodes})
+    kinds = {node.name: node.kind for node in cluster.nodes}
+    started = {node.name for node in cluster.nodes if _has_started(node)}
+    if not is_template(cluster.home_server):
+        return evaluate(started) or evaluate(kinds)
+    # 2.0.0 stored the expression, but not whether a node that is now down or paused was ever set up.
+    certain = started - {node.name for node in cluster.nodes if node.state is NodeState.PAUSED}
+    uncertain = {node.name for node in cluster.nodes if node.requested} - certain
+    names = evaluate(certain) | evaluate(certain | uncertain)
+    names |= evaluate(certain | (uncertain - names))
+    if len(names) <= 1:
+        return names or evaluate(kinds)
+    affected = {kinds[name] for name in names}
+    return names | {name for name in uncertain if kinds[name] in affected}
 
 
 def _has_started(node: NodeRecord) -> bool:
@@ -153,7 +162,7 @@ def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequ
             yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
     elif is_template(server):  # 2.0.0 stored it unevaluated
         holders = list_home_holders(settings, cluster)
-        choice = f" ({' or '.join(holders)})" if holders else ""
+        choice = f" (one of {format_names(holders)})" if holders else ""
         yield f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}"
     elif server == stored or node:
         yield (
