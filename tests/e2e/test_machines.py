@@ -93,6 +93,11 @@ def test_two_node_job_sees_shared_home(cluster: Any) -> None:
     ]
 
 
+def test_systemd_sees_a_machine_and_reads_the_kernel_command_line(cluster: Any) -> None:
+    said = cluster.ssh("systemd-detect-virt --container; systemctl show --property=DefaultTimeoutStartUSec")
+    assert said.split() == ["none", "DefaultTimeoutStartUSec=15min"]
+
+
 def test_user_has_same_uid_on_all_nodes(cluster: Any) -> None:
     assert cluster.ssh("srun --nodes=2 id -u alice").split() == ["2001", "2001"]
 

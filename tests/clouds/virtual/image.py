@@ -16,6 +16,8 @@ from tests.support.e2e.images import bare_image, built
 
 CACHE = Path(__file__).parents[3] / ".cache" / "virtual"
 SIZE = "4G"
+CONTAINER_MARK = ".dockerenv"
+"""With this file, systemd ignores the kernel's command line, and the roles behave as in a container."""
 MACHINE = (
     *("linux-image-cloud-amd64", "initramfs-tools", "zstd", "udev", "kmod", "procps", "e2fsprogs"),
     *("cloud-init", "netplan.io", "systemd-resolved", "dbus", "iproute2", "ca-certificates"),
@@ -101,7 +103,7 @@ def build_recipe(base: str, release: str, packages: Sequence[str]) -> str:
 
 def build_disk(client: APIClient, prefix: str, recipe: str, write: Callable[[Path, Path], None]) -> Path:
     """Return the cached directory for a Dockerfile. `write` turns a root directory into a disk file."""
-    name = f"{prefix}-{hashlib.sha256((recipe + SIZE).encode()).hexdigest()[:12]}"
+    name = f"{prefix}-{hashlib.sha256((recipe + SIZE + CONTAINER_MARK).encode()).hexdigest()[:12]}"
     with _one_at_a_time():
         folder = CACHE / name
         if not folder.exists():
@@ -132,6 +134,7 @@ def _write(client: APIClient, image: str, folder: Path, write: Callable[[Path, P
             with subprocess.Popen(["docker", "export", container], stdout=subprocess.PIPE) as export:
                 subprocess.run(["tar", "-x", "-C", root], stdin=export.stdout, check=True)
             assert export.returncode == 0
+            (root / CONTAINER_MARK).unlink()
             (root / "etc/resolv.conf").unlink()
             (root / "etc/resolv.conf").symlink_to("../run/systemd/resolve/stub-resolv.conf")
             for kind, pattern in (("kernel", "vmlinuz-*"), ("initrd", "initrd.img-*")):

@@ -40,18 +40,13 @@ def ubuntu_disk(client: APIClient) -> Path:
     """Return a cached directory with ``disk``, ``kernel`` and ``initrd``."""
     recipe = build_recipe(_install(client), "forky", SLURM)
     recipe += _format_step("quick-boot.sh") + _format_step("ubuntu.sh")
-    return build_disk(client, "ubuntu", recipe, _write_disk)
+    return build_disk(client, "ubuntu", recipe, format_disk)
 
 
 def _format_step(name: str) -> str:
     """Embed a script in the Dockerfile, whose text identifies the cached image."""
     script = base64.b64encode(Path(__file__).with_name(name).read_bytes()).decode()
     return f'RUN sh -c "$(echo {script} | base64 -d)"\n'
-
-
-def _write_disk(root: Path, disk: Path) -> None:
-    (root / ".dockerenv").unlink()  # or AppArmor takes the machine for a container, and loads no profile
-    format_disk(root, disk)
 
 
 def _install(client: APIClient) -> str:

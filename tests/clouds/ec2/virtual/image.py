@@ -118,7 +118,6 @@ def _format_writes(files: Mapping[str, str]) -> str:
 
 def _write_disk(root: Path, disk: Path) -> None:
     """Write a disk with one partition, which the first boot grows."""
-    (root / ".dockerenv").unlink()  # or systemd takes the machine for a container
     (root / "etc/hosts").write_text("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n")
     offset = _FIRST_SECTOR * _SECTOR
     options = ["-q", "-t", "ext4", "-L", ROOT_LABEL, "-E", f"offset={offset}", "-d", root]
