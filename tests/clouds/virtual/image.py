@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import fcntl
 import hashlib
@@ -97,8 +98,14 @@ def build_recipe(base: str, release: str, packages: Sequence[str]) -> str:
     names = " ".join((*MACHINE, *packages))
     recipe = RECIPE.format(base=base, packages=names, generators=" ".join(GENERATORS))
     if release == "forky":  # there, netplan starts no network by itself
-        recipe += "RUN systemctl -q enable systemd-networkd\n"
+        recipe += "RUN systemctl -q enable systemd-networkd\n" + format_step("quick-boot.sh")
     return recipe
+
+
+def format_step(name: str) -> str:
+    """Embed a script in the Dockerfile, whose text identifies the cached image."""
+    script = base64.b64encode(Path(__file__).with_name(name).read_bytes()).decode()
+    return f'RUN sh -c "$(echo {script} | base64 -d)"\n'
 
 
 def build_disk(client: APIClient, prefix: str, recipe: str, write: Callable[[Path, Path], None]) -> Path:

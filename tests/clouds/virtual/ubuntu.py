@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import base64
 import hashlib
 from pathlib import Path
 
 from docker import APIClient
-from tests.clouds.virtual.image import SLURM, build_disk, build_recipe, format_disk
+from tests.clouds.virtual.image import SLURM, build_disk, build_recipe, format_disk, format_step
 from tests.support.e2e.images import bare_image, built
 
 PACKAGES = """
@@ -33,20 +32,14 @@ RUN printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d && chmod 0755 /usr/sbi
 
 def ubuntu_image(client: APIClient) -> str:
     """Return the container image, which has everything but AppArmor."""
-    return _build(client, f"FROM {_install(client)}\n{_format_step('ubuntu.sh')}")
+    return _build(client, f"FROM {_install(client)}\n{format_step('ubuntu.sh')}")
 
 
 def ubuntu_disk(client: APIClient) -> Path:
     """Return a cached directory with ``disk``, ``kernel`` and ``initrd``."""
     recipe = build_recipe(_install(client), "forky", SLURM)
-    recipe += _format_step("quick-boot.sh") + _format_step("ubuntu.sh")
+    recipe += format_step("ubuntu.sh")
     return build_disk(client, "ubuntu", recipe, format_disk)
-
-
-def _format_step(name: str) -> str:
-    """Embed a script in the Dockerfile, whose text identifies the cached image."""
-    script = base64.b64encode(Path(__file__).with_name(name).read_bytes()).decode()
-    return f'RUN sh -c "$(echo {script} | base64 -d)"\n'
 
 
 def _install(client: APIClient) -> str:
