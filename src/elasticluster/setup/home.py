@@ -73,17 +73,19 @@ def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster:
         name = _evaluate(variables, settings, [node for node in cluster.nodes if node.name in members])
         return {name} if cluster.node(name) else set()
 
-    kinds = {node.name: node.kind for node in cluster.nodes}
+    every_node = {node.name for node in cluster.nodes}
     started = {node.name for node in cluster.nodes if _has_started(node)}
     if not is_template(cluster.home_server):
-        return evaluate(started) or evaluate(kinds)
+        return evaluate(started) or evaluate(every_node)
     # 2.0.0 stored the expression, but not whether a node that is now down or paused was ever set up.
     certain = started - {node.name for node in cluster.nodes if node.state is NodeState.PAUSED}
     uncertain = {node.name for node in cluster.nodes if node.requested} - certain
     names = evaluate(certain) | evaluate(certain | uncertain)
-    names |= evaluate(certain | (uncertain - names))
+    names |= evaluate(certain | (uncertain - names))  # the next in line, if those were never set up
     if len(names) <= 1:
-        return names or evaluate(kinds)
+        return names or evaluate(every_node)
+    # The result depends on which nodes were set up, so any uncertain node of the same kind may be the server.
+    kinds = {node.name: node.kind for node in cluster.nodes}
     affected = {kinds[name] for name in names}
     return names | {name for name in uncertain if kinds[name] in affected}
 
