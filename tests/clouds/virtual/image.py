@@ -18,7 +18,7 @@ from tests.support.e2e.images import bare_image, built
 CACHE = Path(__file__).parents[3] / ".cache" / "virtual"
 SIZE = "4G"
 CONTAINER_MARK = ".dockerenv"
-"""With this file, systemd ignores the kernel's command line, and the roles behave as in a container."""
+"""With this file, systemd takes the machine for a container and ignores the kernel's command line."""
 MACHINE = (
     *("linux-image-cloud-amd64", "initramfs-tools", "zstd", "udev", "kmod", "procps", "e2fsprogs"),
     *("cloud-init", "netplan.io", "systemd-resolved", "dbus", "iproute2", "ca-certificates"),
