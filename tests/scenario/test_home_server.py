@@ -195,14 +195,37 @@ def test_stored_expression_that_depends_on_a_down_node_must_be_replaced_by_a_nam
         assert world.records()["a"].node(server.name).instance_id == server.instance_id
 
 
-def test_paused_cluster_resumes_if_its_stored_expression_can_mean_only_one_node(tmp_path):
+def test_cluster_paused_by_2_0_0_resumes_if_its_stored_expression_can_mean_only_one_node(tmp_path):
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
         world.ok("start a")
-        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))
         world.ok("pause a --yes")
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))
         world.ok("resume a")
         assert world.records()["a"].home_server == "compute001"
+
+
+def test_pause_replaces_a_stored_expression_with_its_result(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))
+        world.ok("pause a --yes")
+        assert world.records()["a"].home_server == "compute001"
+        world.ok("resume a")
+
+
+def test_editing_a_stored_expression_does_not_move_home(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
+        world.config["cluster/a"]["compute_nodes"] = 2
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=EXPRESSION))
+        world.config["setup/test"]["global_var_common_home_server"] = "{{ groups.slurm_worker | last }}"
+        assert "serves /home (one of compute001, compute002)" in world.run("setup a").output
+        assert "copy of /home" in world.run("remove-node a compute001 --yes").output
+        assert world.records()["a"].home_server == EXPRESSION
 
 
 def test_expression_that_was_stored_unevaluated_counts_a_node_whose_check_failed(tmp_path):

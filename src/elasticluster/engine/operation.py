@@ -121,7 +121,7 @@ class Operation:
         request to resume them.
         """
         reject_bake_cluster(cluster)
-        cluster = update_home_server(cluster, context.setup)  # first: it depends on how nodes failed
+        cluster = update_home_server(cluster, context)  # first: it depends on how nodes failed
         nodes = tuple(
             _reset_failure(node) if names is None or node.name in names else node for node in cluster.nodes
         )
@@ -218,7 +218,7 @@ def ask_home_server(cluster: ClusterRecord, setup: SetupProvider) -> str:
     return setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
 
 
-def update_home_server(cluster: ClusterRecord, setup: SetupProvider) -> ClusterRecord:
+def update_home_server(cluster: ClusterRecord, context: Context) -> ClusterRecord:
     """Use the configured server if the stored one is a removed node, or an expression stored by 2.0.0.
 
     This must precede the start of new nodes, which could reuse the name or change the expression's value.
@@ -226,7 +226,7 @@ def update_home_server(cluster: ClusterRecord, setup: SetupProvider) -> ClusterR
     if not cluster.home_server or cluster.node(cluster.home_server):
         return cluster
     existing = cluster.without([node.name for node in cluster.nodes if not node.requested])
-    server = ask_home_server(existing, setup)
+    server = ask_home_server(existing, context.setup)
     return replace(cluster, home_server=server) if existing.node(server) else cluster
 
 

@@ -152,7 +152,7 @@ def remove_nodes(
         warn_still_claimed(operation, errors)
         operation.remove(errors)
         errors = {}
-    if (updated := update_home_server(operation.cluster, context.setup)) is not operation.cluster:
+    if (updated := update_home_server(operation.cluster, context)) is not operation.cluster:
         operation.cluster = updated
         operation.save()
     write_known_hosts(operation)

@@ -16,13 +16,13 @@ from elasticluster.engine.limits.ledger import as_incomplete, stop_counting
 from elasticluster.engine.limits.reconcile import reconcile, record_running, record_stops
 from elasticluster.engine.limits.sightings import BILLED
 from elasticluster.engine.managed import identity
-from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
+from elasticluster.engine.operation import Context, Operation, reject_bake_cluster, update_home_server
 from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
 from elasticluster.engine.removal.unsaved import report_shutdown
 from elasticluster.engine.sweep import destroy_all, pause_all
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
-from elasticluster.exceptions import CloudProviderError, CredentialsError, InstanceError
+from elasticluster.exceptions import CloudProviderError, CredentialsError, ElastiClusterError, InstanceError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
 _LIST_ATTEMPTS = 3
@@ -220,6 +220,8 @@ def pause_cluster_nodes(
     listing = list_cluster_instances(cluster, context.provider, strict=True)
     operation = Operation(replace(reconcile(cluster, context, listing), ready=False), context)
     finish_removal(operation, plan_start(cluster, listing).leaving)
+    with contextlib.suppress(ElastiClusterError):  # a missing setup provider must not prevent a pause
+        operation.cluster = update_home_server(operation.cluster, context)  # while the node states are known
     staying = [node.name for node in operation.cluster.nodes if node.staying and node.name in names]
     instances = _find_instances_to_pause(operation, staying)
     whole = len(staying) == sum(node.staying for node in operation.cluster.nodes)

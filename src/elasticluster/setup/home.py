@@ -63,15 +63,18 @@ def list_home_holders(settings: Settings, cluster: ClusterRecord) -> list[str]:
 
 
 def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster: ClusterRecord) -> set[str]:
-    """Return the nodes that an expression in ``common_home_server`` can mean."""
+    """Return the nodes that an expression in ``common_home_server`` can mean, as configured or as stored."""
     if not is_template(variables.get(_VARIABLE)):
         return set()
     if server := cluster.node(cluster.home_server or ""):  # the files are there, whatever it yields now
         return {server.name}
 
+    expressions = {str(value) for value in (variables[_VARIABLE], cluster.home_server) if is_template(value)}
+
     def evaluate(members: Collection[str]) -> set[str]:
-        name = _evaluate(variables, settings, [node for node in cluster.nodes if node.name in members])
-        return {name} if cluster.node(name) else set()
+        nodes = [node for node in cluster.nodes if node.name in members]
+        results = (_evaluate(expression, variables, settings, nodes) for expression in expressions)
+        return {name for name in results if cluster.node(name)}
 
     every_node = {node.name for node in cluster.nodes}
     started = {node.name for node in cluster.nodes if _has_started(node)}
@@ -96,7 +99,9 @@ def _has_started(node: NodeRecord) -> bool:
     return node.state not in (NodeState.PLANNED, NodeState.CREATING, NodeState.RUNNING)
 
 
-def _evaluate(variables: Mapping[str, Json], settings: Settings, nodes: Sequence[NodeRecord]) -> str:
+def _evaluate(
+    expression: str, variables: Mapping[str, Json], settings: Settings, nodes: Sequence[NodeRecord]
+) -> str:
     from jinja2 import StrictUndefined
     from jinja2.sandbox import SandboxedEnvironment
 
@@ -105,7 +110,7 @@ def _evaluate(variables: Mapping[str, Json], settings: Settings, nodes: Sequence
     parts = {name: (name,) for name in known} | {**settings.catalog.older}
     groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
     try:
-        template = SandboxedEnvironment(undefined=StrictUndefined).from_string(str(variables[_VARIABLE]))
+        template = SandboxedEnvironment(undefined=StrictUndefined).from_string(expression)
         return template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
     except Exception:  # noqa: BLE001 - an expression can raise anything; `check_home_server` reports it
         return ""
