@@ -17,6 +17,13 @@ cp "$last" script; env >env; echo 7"""
 ALWAYS = ["--parsable", "--ignore-pbs"]
 
 
+@pytest.fixture(autouse=True)
+def minimal_environment(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep the developer's secrets out of the job environments that a failed assertion prints."""
+    for name in os.environ.keys() - {"PATH", "SHELL", "LANG", "TMPDIR", "UPDATE_SNAPSHOTS"}:
+        monkeypatch.delenv(name)
+
+
 @pytest.fixture
 def node(tmp_path: Path) -> Path:
     """Return a directory with a fake Slurm that has the partitions `main` and `long`."""
@@ -228,15 +235,12 @@ def test_script_runs_with_its_specified_interpreter(
     assert (sent[0], len(sent)) == (f"#!/usr/local/libexec/pbs-job {first}", lines)
 
 
-def test_job_receives_only_requested_variables(node: Path) -> None:
-    os.environ["OWN"] = "mine"
-    try:
-        qsub(node, "#!/bin/sh\n#PBS -l select=1:ncpus=4\n", "-v", r"A=1,B=x\,y,OWN")
-        few = (node / "env").read_text().splitlines()
-        qsub(node, "#!/bin/sh\n", "-V")
-        exported = [line for line in (node / "env").read_text().splitlines() if line.startswith("OWN=")]
-    finally:
-        del os.environ["OWN"]
+def test_job_receives_only_requested_variables(node: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("OWN", "mine")
+    qsub(node, "#!/bin/sh\n#PBS -l select=1:ncpus=4\n", "-v", r"A=1,B=x\,y,OWN")
+    few = (node / "env").read_text().splitlines()
+    qsub(node, "#!/bin/sh\n", "-V")
+    exported = [line for line in (node / "env").read_text().splitlines() if line.startswith("OWN=")]
     assert {"A=1", "B=x,y", "OWN=mine", f"PBS_O_HOME={node}/home", "OMP_NUM_THREADS=4"} <= {*few}
     assert exported == ["OWN=mine"]
     qsub(node, "#!/bin/sh\n#PBS -v A=1\n#PBS -v B=2 -l nodes=1:ppn=4\n")
