@@ -95,7 +95,8 @@ def test_student_who_exhausts_their_memory_disturbs_nobody_else(new_user, engine
 
                 with pytest.raises(KernelDiedError):
                     greedy.run(GREEDY)
-                # Otherwise it restarts meanwhile, and competes for the student's memory.
+                wait_for(lambda: is_answering(greedy), 900)  # Jupyter cannot shut it down while it restarts
+                # Leave the student's memory to the next process.
                 assert greedy.request("DELETE", f"/user/guest01/api/kernels/{greedy.kernel}").ok
                 login = subprocess.run(
                     [*ssh, "-i", key, "-l", "guest01", f'python3 -c "{GREEDY}"; exit $?'], check=False
