@@ -51,14 +51,11 @@ while len(glob.glob("started.[12]")) < 2 and time.monotonic() < deadline:
     time.sleep(0.2)
 print(os.uname().nodename)
 """
+# Open MPI 5.0 hangs if a rank exits before the thread that forked it has stored its PID, so use no threads.
 MPI_JOB = """#!/bin/sh
 #$ -N mpi -cwd -pe mpi 2
-for attempt in 1 2 3; do
-    timeout -k 5 60 mpirun hostname >mpi.hosts
-    status=$?
-    case $status in 124 | 137) ;; *) break ;; esac # Open MPI 5 occasionally hangs while exiting
-done
-exit $status
+export PRTE_MCA_odls_base_max_threads=0
+timeout -k 5 120 mpirun hostname >mpi.hosts
 """
 UNTIL_TOLD = "until test -e {0}; do sleep 0.2; done; hostname >{0}.ran"
 

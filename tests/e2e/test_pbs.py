@@ -45,9 +45,11 @@ cd $PBS_O_WORKDIR
 uniq -c $PBS_NODEFILE
 basename $PWD
 """
+# Open MPI 5.0 hangs if a rank exits before the thread that forked it has stored its PID, so use no threads.
 MPI = """#!/bin/sh
 #PBS -N mpi
 #PBS -l nodes=2:ppn=2
+export PRTE_MCA_odls_base_max_threads=0
 mpirun -np 4 -machinefile $PBS_NODEFILE hostname | sort | uniq -c
 """
 ARRAY = """#!/bin/sh
@@ -96,6 +98,13 @@ def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
     user.run("stop", "--yes", "--force", "torque")
 
 
+@pytest.fixture(autouse=True)
+def cancel_remaining_jobs(cluster: Any) -> Iterator[None]:
+    """Keep a failed test's job from holding the workers until every later test has timed out."""
+    yield
+    on(cluster, "scancel --me")
+
+
 def on(cluster: Any, command: str, stdin: str = "") -> str:
     """Run a shell command in ~/work on the frontend and return its stdout."""
     return str(cluster.ok("ssh", "torque", "--", f"mkdir -p work; cd work; {command}", stdin=stdin))
@@ -119,7 +128,8 @@ def test_documented_job_examples_run(cluster: Any) -> None:
 def test_pbs_scripts_produce_expected_output(cluster: Any, name: str) -> None:
     script, printed = JOBS[name]
     on(cluster, f"cat >{name}.pbs; qsub -j oe {name}.pbs argument", stdin=script)
-    said = on(cluster, f"while qstat | grep -q {name}; do sleep 0.2; done; cat {name}.o*")
+    wait = f"timeout 120 sh -c 'while qstat | grep -q {name}; do sleep 0.2; done' || qstat -f"
+    said = on(cluster, f"{wait}; cat {name}.o*")
     assert said.split() == printed.split()
 
 
