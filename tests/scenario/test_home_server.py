@@ -112,10 +112,41 @@ def test_home_server_stays_when_its_expression_comes_to_name_another_node(tmp_pa
         assert world.records()["a"].home_server == "compute001"
 
 
-@pytest.mark.parametrize("expression", ["{{ ansible_hostname }}", "{{ groups.all[9] }}", "{{ 1 / 0 }}"])
+@pytest.mark.parametrize("expression", ["{{ groups.workers[0] }}", "{{ groups.all[9] }}", "{{ 1 / 0 }}"])
 def test_expression_that_names_no_node_before_setup_is_rejected(tmp_path, expression):
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"]["global_var_common_home_server"] = expression
+        assert "expected the name of a node" in world.run("start a").output
+        assert world.records() == {}
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "{{ hostvars[groups.slurm_worker[0]].ansible_hostname }}",
+        "{{ groups.all | intersect(groups.slurm_worker) | first }}",
+        "{{ groups.all | select('match', 'comp') | first }}",
+        "{{ nested }}",
+    ],
+)
+def test_expression_that_needs_ansible_starts_and_protects_every_node(tmp_path, expression):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"] |= {
+            "global_var_common_home_server": expression,
+            "global_var_nested": EXPRESSION,
+        }
+        assert "Replace it with the node's name" in world.ok("start a")
+        assert "copy of /home" in world.run("remove-node a compute001 --yes").output
+        assert "serves /home (one of compute001, frontend001)" in world.run("setup a").output
+        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
+        world.ok("setup a")
+        assert world.records()["a"].home_server == "compute001"
+
+
+def test_expression_that_needs_ansible_is_rejected_with_volumes(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["volumes"] = "data:10:/data"
+        world.config["setup/test"]["global_var_common_home_server"] = "{{ ansible_play_hosts[0] }}"
         assert "expected the name of a node" in world.run("start a").output
         assert world.records() == {}
 

@@ -186,6 +186,11 @@ def _record_home_server(operation: Operation, options: StartOptions) -> None:
     if stored is None or (cluster.node(server) and not cluster.node(stored)):
         operation.cluster = replace(cluster, home_server=server)
         operation.save()
+        if server and not (cluster.node(server) or cluster.bake):
+            operation.warn(
+                "Only Ansible can evaluate `common_home_server`. "
+                "Replace it with the node's name before you set up, resize or resume this cluster."
+            )
     elif server not in ("", stored):
         operation.warn(f"`common_home_server` is now {server}, but the files in /home stay on {stored}.")
 

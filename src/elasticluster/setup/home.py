@@ -22,6 +22,7 @@ from elasticluster.setup.variables import convert_value
 _VARIABLE = "common_home_server"
 _GROUP = "nfs_server"
 _CLASSES_WITH_CONTROLLER = ("batch", "data")
+_UNKNOWN_PLUGIN_RE = re.compile("No (filter|test) named")
 
 
 def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -59,7 +60,10 @@ def list_home_holders(settings: Settings, cluster: ClusterRecord) -> list[str]:
     names = {find_home_server(settings, cluster), cluster.home_server or ""}
     for variables in settings.kind_vars.values():
         names |= _list_candidates(variables, settings, cluster)
-    return sorted(node.name for node in cluster.nodes if node.name in names)
+    holders = [node.name for node in cluster.nodes if node.name in names]
+    if not holders and is_template(cluster.home_server):  # only Ansible knew the result
+        holders = [node.name for node in cluster.nodes if node.requested]
+    return sorted(holders)
 
 
 def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster: ClusterRecord) -> set[str]:
@@ -74,7 +78,7 @@ def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster:
     def evaluate(members: Collection[str]) -> set[str]:
         nodes = [node for node in cluster.nodes if node.name in members]
         results = (_evaluate(expression, variables, settings, nodes) for expression in expressions)
-        return {name for name in results if cluster.node(name)}
+        return {name for name in results if name and cluster.node(name)}
 
     every_node = {node.name for node in cluster.nodes}
     started = {node.name for node in cluster.nodes if _has_started(node)}
@@ -101,19 +105,26 @@ def _has_started(node: NodeRecord) -> bool:
 
 def _evaluate(
     expression: str, variables: Mapping[str, Json], settings: Settings, nodes: Sequence[NodeRecord]
-) -> str:
-    from jinja2 import StrictUndefined
+) -> str | None:
+    """Return the result, an empty string if the expression is invalid, or None if it needs Ansible."""
+    from jinja2 import StrictUndefined, meta
     from jinja2.sandbox import SandboxedEnvironment
 
     members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in nodes]
     known = {*settings.catalog.groups}.union(*(names for _, names in members))
     parts = {name: (name,) for name in known} | {**settings.catalog.older}
     groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
+    values = {name: value for name, value in variables.items() if not is_template(str(value))}
+    environment = SandboxedEnvironment(undefined=StrictUndefined)
+    unknown: set[str] = set()
     try:
-        template = SandboxedEnvironment(undefined=StrictUndefined).from_string(expression)
-        return template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
-    except Exception:  # noqa: BLE001 - an expression can raise anything; `check_home_server` reports it
-        return ""
+        parsed = environment.parse(expression)
+        unknown = meta.find_undeclared_variables(parsed) - {*values, "groups"}
+        template = environment.from_string(parsed)
+        result = template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
+    except Exception as error:  # noqa: BLE001 - it can raise anything; `check_home_server` reports it
+        return None if unknown or _UNKNOWN_PLUGIN_RE.match(str(error)) else ""
+    return None if unknown and result not in dict(members) else result
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -150,6 +161,9 @@ def check_home_server(
         if not server or server in names:
             return
         kinds = settings.kind_vars.values()
+        needs_ansible = any(_evaluate(server, values, settings, cluster.nodes) is None for values in kinds)
+        if needs_ansible and not cluster.volumes:  # volumes are attached before Ansible runs
+            return
         wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)
         if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
             yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
@@ -167,7 +181,7 @@ def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequ
     elif server in names:
         if cluster.volumes and server != stored and stored in names:
             yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
-    elif is_template(server):  # 2.0.0 stored it unevaluated
+    elif is_template(server):  # it needs Ansible, or 2.0.0 stored it unevaluated
         holders = list_home_holders(settings, cluster)
         choice = f" (one of {format_names(holders)})" if holders else ""
         yield f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}"
