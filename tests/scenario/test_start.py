@@ -270,6 +270,19 @@ def test_instance_dying_during_ssh_probe_is_detected(world, cluster, snapshot: S
     assert world.cloud.clock.seconds < 10
 
 
+def test_instance_that_loses_its_address_is_not_probed(world, cluster):
+    class Crashing(type(world.network)):
+        def probe(self, targets):
+            assert all(target.host for target in targets)
+            for machine in world.cloud.machines.values():
+                if machine.instance.tags.node == "compute001":
+                    machine.instance = replace(machine.instance, public_ip=None, private_ip=None)
+            return super().probe(targets)
+
+    world.network = Crashing(deaf={"compute001": Failure(layer=Layer.TIMED_OUT, message="no answer")})
+    assert "lost its address" in world.start(cluster).lost["compute001"].message
+
+
 def test_stopped_instances_are_restarted_with_new_ports(world, cluster):
     first = world.start(cluster).cluster
     node = first.node("compute001")

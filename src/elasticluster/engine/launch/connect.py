@@ -24,6 +24,9 @@ from elasticluster.model import (
 )
 
 _SSH_TIMEOUT_FAILURE = Failure(layer=Layer.TIMED_OUT, message="SSH did not answer in time")
+_NO_ADDRESS_FAILURE = Failure(
+    layer=Layer.NO_ADDRESS, message="its instance is no longer running, or has lost its address"
+)
 
 PROBE_INTERVAL = 1.0
 """Seconds between rounds of SSH attempts."""
@@ -245,6 +248,9 @@ class _ConnectionAttempts:
 
     def _probe(self, names: Collection[str]) -> None:
         operation = self._operation
+        lost = {name: _NO_ADDRESS_FAILURE for name in names if not operation.node(name).address}
+        self._failures |= lost  # not final: the instance may be rebooting
+        names = [name for name in names if name not in lost]
         nodes = [operation.node(name) for name in names if self._host_keys.can_probe(name)]
         results = operation.context.prober.probe(build_ssh_targets(operation.cluster, nodes, self._key))
         self._failures |= {name: result.failure for name, result in results.items() if result.failure}
