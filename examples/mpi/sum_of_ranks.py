@@ -12,6 +12,7 @@ from __future__ import annotations
 import ctypes
 import platform
 import sys
+import time
 
 mpi = ctypes.CDLL("libmpi.so.40", mode=ctypes.RTLD_GLOBAL)  # Open MPI's plugins need these symbols
 
@@ -25,6 +26,7 @@ WORLD = handle("ompi_mpi_comm_world")
 rank, size, total = ctypes.c_int(), ctypes.c_int(), ctypes.c_int()
 
 mpi.MPI_Init(None, None)
+time.sleep(1)  # Open MPI 5.0 can crash if a message arrives while its receiver is still in MPI_Init
 mpi.MPI_Comm_rank(WORLD, ctypes.byref(rank))
 mpi.MPI_Comm_size(WORLD, ctypes.byref(size))
 mpi.MPI_Allreduce(

@@ -67,9 +67,11 @@ MPI_JOB = r"""#!/bin/sh -e
 cat >sum.c <<EOF
 #include <mpi.h>
 #include <stdio.h>
+#include <unistd.h>
 int main(void) {
     int one = 1, sum;
     MPI_Init(NULL, NULL);
+    sleep(1); /* Open MPI 5.0 can crash if a message arrives during MPI_Init. */
     MPI_Allreduce(&one, &sum, 1, MPI_INT, MPI_SUM, MPI_COMM_WORLD);
     printf("sum %d\n", sum);
     return MPI_Finalize();
