@@ -85,6 +85,23 @@ pbsdsh -- sh -c 'echo >>spanning.starts; until test -e spanning; do sleep 0.2; d
 """
 EMPTY = 'jobs=$(qstat) && test -z "$jobs"'
 PROLOGUE = "/var/spool/pbs/mom_priv/prologue"
+SLOW_RELOAD = """
+cd /opt/pbs/sbin
+mv {daemon} ..
+trap 'mv ../{daemon} .' EXIT
+cat >{daemon} <<'EOF'
+#!/bin/sh -e
+/opt/pbs/{daemon} "$@"
+lock=$(systemctl show --property PIDFile --value pbs)
+until pid=$(pgrep --pidfile $lock); do sleep 0.1; done
+echo $$ >$lock  # stale once this script exits
+(sleep 3; echo $pid >$lock) &
+EOF
+chmod +x {daemon}
+touch /etc/pbs.conf
+systemctl reload pbs
+systemctl is-active pbs
+"""
 
 
 def image(client: APIClient) -> str:
@@ -209,6 +226,14 @@ def test_reloading_pbs_while_a_job_starts_neither_reruns_nor_blocks_jobs(cluster
     begin(cluster, "later", "compute002")
     assert (end(cluster, "starting"), end(cluster, "later")) == ("compute001", "compute002")
     assert "run_count = 1" in ssh(cluster, f"qstat -x -f {job}")
+
+
+@pytest.mark.parametrize(("node", "daemon"), [("frontend001", "pbs_server"), ("compute001", "pbs_mom")])
+def test_reload_waits_for_a_daemon_that_is_slow_to_write_its_pid(cluster, engine, node, daemon):
+    begin(cluster, daemon, "compute001", "-r n")
+    as_root(cluster, engine, node, SLOW_RELOAD.format(daemon=daemon))
+    assert end(cluster, daemon) == "compute001"
+    Stream(cluster, "openpbs").wait_until(EMPTY)
 
 
 def test_lost_jobs_are_reported_and_requeued_but_never_cancelled(cluster, engine):

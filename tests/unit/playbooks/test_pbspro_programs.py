@@ -36,7 +36,7 @@ SERVER = {
     "scheduling": "True",
     "job_history_enable": "True",
     "resources_default": {"ncpus": 1, "place": "scatter"},
-    "scheduler_iteration": 600,
+    "scheduler_iteration": 30,
 }
 NO_NODES = "echo 'pbsnodes: Server has no node list' >&2; exit 1"
 
@@ -118,6 +118,20 @@ def test_configure_script_updates_server_settings_and_workers_to_match_the_clust
         'set node compute003 resources_available.mem = "1024mb"',
         "pbsnodes -C  -r compute001",
     ]
+
+
+@pytest.mark.parametrize(
+    ("current", "conf", "is_shortened"),
+    [(600, {}, True), (120, {}, False), (600, {"scheduler_iteration": 600}, False)],
+)
+def test_scheduling_interval_is_shortened_unless_the_user_chose_it(
+    tmp_path, monkeypatch, current, conf, is_shortened
+):
+    monkeypatch.setitem(SERVER, "scheduler_iteration", current)
+    fake_pbs(tmp_path, {})
+    (tmp_path / "cluster.json").write_text(json.dumps({"workers": {}, "conf": conf}))
+    assert on(tmp_path, sys.executable, str(FILES / "configure.py"), "cluster.json").returncode == 0
+    assert ('set server scheduler_iteration = "30"' in told(tmp_path)) == is_shortened
 
 
 def test_server_is_reloaded_if_workers_are_down(tmp_path: Path) -> None:

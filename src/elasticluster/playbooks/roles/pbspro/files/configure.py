@@ -29,6 +29,8 @@ SETTINGS = {
     "job_history_enable": True,  # qstat -x
     "resources_default.place": "scatter",  # one chunk of a job on each node
 }
+# A worker that reconnects triggers no scheduling cycle, so it stays idle until the next periodic one.
+CYCLE_SECONDS, UPSTREAM_CYCLE_SECONDS = 30, 600
 
 
 def run_qmgr(directive: str) -> None:
@@ -101,7 +103,10 @@ def main(file: str) -> None:
     cluster = json.loads(Path(file).read_text())
     workers = cluster["workers"]
     (server,) = json.loads(output("qstat", "-B", "-f", "-F", "json", timeout=60))["Server"].values()
-    configure("server", {**SETTINGS, **cluster["conf"]}, server)
+    settings = {**SETTINGS, **cluster["conf"]}
+    if int(server.get("scheduler_iteration", 0)) == UPSTREAM_CYCLE_SECONDS:  # keep an administrator's value
+        settings.setdefault("scheduler_iteration", CYCLE_SECONDS)
+    configure("server", settings, server)
     members = {*workers, *cluster.get("members", ())}
     refresh_addresses(query_nodes(timeout=60), workers)
     nodes = query_settled_nodes(members)

@@ -14,6 +14,15 @@ stop() {
   tail --pid="$pid" --sleep-interval=0.1 --follow /dev/null
 }
 
+# Waits until a new daemon has written its PID, which it does only after forking. Arguments: its name and its lock file.
+wait_for_pid() {
+  SECONDS=0
+  until pgrep --pidfile "$2" "$1" >/dev/null 2>&1; do
+    [ "$SECONDS" -lt 60 ] || { echo "$1 did not start" >&2 && exit 1; }
+    sleep 0.1
+  done
+}
+
 has_dispatch_in_flight() {
   timeout 10 sh -c 'qselect -T -s R | xargs -r qstat -f' | grep -qx ' *substate = 41'
 }
@@ -43,7 +52,12 @@ if [ "$PBS_START_MOM" = 1 ] && mom=$(pgrep --pidfile "$mom_lock" pbs_mom); then
       . "$PBS_EXEC"/lib*/init.d/limits.pbs_mom
       pbs_mom -p # adopts the running jobs
     )
+    wait_for_pid pbs_mom "$mom_lock" # or the init script would start another, which ends the jobs
   fi
 fi
 
-exec "$PBS_EXEC/libexec/pbs_init.d" start
+"$PBS_EXEC/libexec/pbs_init.d" start
+
+# After a reload, systemd reads the PID file only once, and stops the service if that process does not exist.
+[ "$PBS_START_SERVER" != 1 ] || wait_for_pid pbs_server "$PBS_HOME/server_priv/server.lock"
+[ "$PBS_START_MOM" != 1 ] || wait_for_pid pbs_mom "$mom_lock"
