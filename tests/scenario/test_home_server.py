@@ -127,6 +127,7 @@ def test_expression_that_names_no_node_before_setup_is_rejected(tmp_path, expres
         "{{ groups.all | intersect(groups.slurm_worker) | first }}",
         "{{ groups.all | select('match', 'comp') | first }}",
         "{{ nested }}",
+        "{{ ansible_play_hosts[1] if ansible_play_hosts is defined else 'frontend001' }}",
     ],
 )
 def test_expression_that_needs_ansible_starts_and_protects_every_node(tmp_path, expression):
@@ -136,16 +137,19 @@ def test_expression_that_needs_ansible_starts_and_protects_every_node(tmp_path, 
             "global_var_nested": EXPRESSION,
         }
         assert "Replace it with the node's name" in world.ok("start a")
-        assert "copy of /home" in world.run("remove-node a compute001 --yes").output
-        assert "serves /home (one of compute001, frontend001)" in world.run("setup a").output
+        for value in (expression, "{{ groups.slurm_master[0] }}", "compute1"):
+            world.config["setup/test"]["global_var_common_home_server"] = value
+            assert "serves /home (one of compute001, frontend001)" in world.run("setup a").output
+            assert "copy of /home" in world.run("remove-node a compute001 --yes").output
         world.config["setup/test"]["global_var_common_home_server"] = "compute001"
         world.ok("setup a")
         assert world.records()["a"].home_server == "compute001"
 
 
-def test_expression_that_needs_ansible_is_rejected_with_volumes(tmp_path):
+@pytest.mark.parametrize("keys", [{"volumes": "data:10:/data"}, {"compute_nodes_max": 3}])
+def test_expression_that_needs_ansible_is_rejected_with_volumes_or_autoscaling(tmp_path, keys):
     with create_world("fake", tmp_path) as world:
-        world.config["cluster/a"]["volumes"] = "data:10:/data"
+        world.config["cluster/a"] |= keys
         world.config["setup/test"]["global_var_common_home_server"] = "{{ ansible_play_hosts[0] }}"
         assert "expected the name of a node" in world.run("start a").output
         assert world.records() == {}

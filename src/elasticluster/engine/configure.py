@@ -189,7 +189,7 @@ def _record_home_server(operation: Operation, options: StartOptions) -> None:
         if server and not (cluster.node(server) or cluster.bake):
             operation.warn(
                 "Only Ansible can evaluate `common_home_server`. "
-                "Replace it with the node's name before you set up, resize or resume this cluster."
+                "Replace it with the node's name before the next `start`, `setup`, `resize` or `resume`."
             )
     elif server not in ("", stored):
         operation.warn(f"`common_home_server` is now {server}, but the files in /home stay on {stored}.")

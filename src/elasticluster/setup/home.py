@@ -72,6 +72,8 @@ def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster:
         return set()
     if server := cluster.node(cluster.home_server or ""):  # the files are there, whatever it yields now
         return {server.name}
+    if cluster.home_server and _evaluate(cluster.home_server, variables, settings, cluster.nodes) is None:
+        return set()
 
     expressions = {str(value) for value in (variables[_VARIABLE], cluster.home_server) if is_template(value)}
 
@@ -124,7 +126,8 @@ def _evaluate(
         result = template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
     except Exception as error:  # noqa: BLE001 - it can raise anything; `check_home_server` reports it
         return None if unknown or _UNKNOWN_PLUGIN_RE.match(str(error)) else ""
-    return None if unknown and result not in dict(members) else result
+    uses_facts = any(name.startswith(("ansible_", "hostvars")) for name in unknown)  # perhaps with a default
+    return None if uses_facts or (unknown and result not in dict(members)) else result
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -162,11 +165,12 @@ def check_home_server(
             return
         kinds = settings.kind_vars.values()
         needs_ansible = any(_evaluate(server, values, settings, cluster.nodes) is None for values in kinds)
-        if needs_ansible and not cluster.volumes:  # volumes are attached before Ansible runs
+        if needs_ansible and not (cluster.volumes or cluster.elastic):
             return
         wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)
         if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
-            yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}"
+            why = "; volumes and autoscaling need it before Ansible runs" if needs_ansible else ""
+            yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}{why}"
 
 
 def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequence[str]) -> Iterator[str]:
@@ -181,10 +185,13 @@ def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequ
     elif server in names:
         if cluster.volumes and server != stored and stored in names:
             yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
-    elif is_template(server):  # it needs Ansible, or 2.0.0 stored it unevaluated
+    elif is_template(server) or is_template(stored):  # it needs Ansible, or 2.0.0 stored it unevaluated
         holders = list_home_holders(settings, cluster)
         choice = f" (one of {format_names(holders)})" if holders else ""
-        yield f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}"
+        yield (
+            f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}; "
+            "`findmnt /home` on any other node shows its address"
+        )
     elif server == stored or node:
         yield (
             f"node '{server}' serves /home and cannot be removed; if it has already gone, "

@@ -74,8 +74,8 @@ argument_specs:
         description:
           - Name of the node that exports C(/home) over NFS; empty for none.
           - >-
-            An expression that needs facts, Ansible filters or other expressions works only for the first setup, and only
-            without volumes. Replace it with the name afterwards.
+            An expression that uses facts, Ansible filters or templated variables works only for the first setup, and not
+            with volumes or autoscaling. Afterwards, replace it with the node's name.
           - >-
             By default chosen at the first setup, in order of preference: the C(nfs_server) node, the controller of the first
             batch or data system, or the login node.
