@@ -52,7 +52,7 @@ if [ "$PBS_START_MOM" = 1 ] && mom=$(pgrep --pidfile "$mom_lock" pbs_mom); then
       . "$PBS_EXEC"/lib*/init.d/limits.pbs_mom
       pbs_mom -p # adopts the running jobs
     )
-    wait_for_pid pbs_mom "$mom_lock" # or the init script would start another, which ends the jobs
+    wait_for_pid pbs_mom "$mom_lock" # or the init script would start another without -p, which requeues the jobs
   fi
 fi
 
