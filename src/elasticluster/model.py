@@ -975,6 +975,7 @@ class SetupResult:
         changed: number of changed tasks by node name.
         error: the error that aborted the run, such as an unreadable playbook, or empty.
         partial: whether the user's arguments excluded tasks or nodes.
+        exports_home: whether each node that reached that step exports ``/home``, or has in the past.
     """
 
     failures: Mapping[str, Failure] = field(default_factory=dict)
@@ -984,6 +985,7 @@ class SetupResult:
     changed: Mapping[str, int] = field(default_factory=dict)
     error: str = ""
     partial: bool = False
+    exports_home: Mapping[str, bool] = field(default_factory=dict)
 
 
 class Verdict(StrEnum):

@@ -8,6 +8,7 @@ from tests.clouds.virtual.provider import VirtualMachines
 
 pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
+SERVER = "{{ ansible_play_hosts_all | select('match', 'front') | first }}"  # only Ansible can evaluate it
 AFTER = """
 - hosts: compute001
   gather_facts: false
@@ -26,6 +27,7 @@ image_user=debian
 provider=ansible
 frontend_groups=nfs_server
 compute_groups=
+global_var_common_home_server={server}
 after={after}
 
 [cluster/home]
@@ -46,7 +48,7 @@ def cluster(new_user, engine, tmp_path_factory, monkeypatch):
     user = new_user("home")
     after = user.home / "after.yml"
     after.write_text(AFTER)
-    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api), after=after))
+    user.configure(CONFIGURATION.format(folder=folder, image=disk(engine.api), after=after, server=SERVER))
     monkeypatch.setenv("PYTHONPATH", str(Path(__file__).parents[2]))
     try:
         user.ok("start", "home", timeout=1800)

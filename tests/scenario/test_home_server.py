@@ -4,6 +4,7 @@ import os
 from dataclasses import replace
 
 import pytest
+from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 from tests.support.fakes import FakeNetwork
 
@@ -14,6 +15,7 @@ from elasticluster.providers import ansible_provider
 from elasticluster.ssh.probe import ParamikoProber
 
 EXPRESSION = "{{ groups['slurm_worker'][0] }}"
+NEEDS_ANSIBLE = "{{ ansible_play_hosts[1] }}"
 
 
 def test_login_node_serves_home_without_a_batch_system(tmp_path):
@@ -130,20 +132,110 @@ def test_expression_that_names_no_node_before_setup_is_rejected(tmp_path, expres
         "{{ ansible_play_hosts[1] if ansible_play_hosts is defined else 'frontend001' }}",
     ],
 )
-def test_expression_that_needs_ansible_starts_and_protects_every_node(tmp_path, expression):
+def test_expression_that_needs_ansible_is_replaced_by_the_server_that_setup_reports(tmp_path, expression):
     with create_world("fake", tmp_path) as world:
         world.config["setup/test"] |= {
             "global_var_common_home_server": expression,
             "global_var_nested": EXPRESSION,
         }
-        assert "Replace it with the node's name" in world.ok("start a")
-        for value in (expression, "{{ groups.slurm_master[0] }}", "compute1"):
-            world.config["setup/test"]["global_var_common_home_server"] = value
-            assert "serves /home (one of compute001, frontend001)" in world.run("setup a").output
-            assert "copy of /home" in world.run("remove-node a compute001 --yes").output
-        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
-        world.ok("setup a")
+        world.nodes.chosen_home_server = "compute001"
+        assert "did not identify" not in world.ok("start a")
         assert world.records()["a"].home_server == "compute001"
+        for command in ("setup a", "resize a -a 1:compute", "pause a --yes", "resume a"):
+            assert "/home stay on" not in world.ok(command)
+        assert "'compute001' serves /home" in world.run("remove-node a compute001 --yes").output
+        world.ok("remove-node a compute002 --yes")
+
+
+def start_with_unidentified_server(world):
+    """Leave the record as 2.0.0 did, or an interrupted first setup. The files are on compute001."""
+    world.config["cluster/a"]["compute_nodes"] = 2
+    world.config["setup/test"]["global_var_common_home_server"] = NEEDS_ANSIBLE
+    world.nodes.chosen_home_server = "compute001"
+    world.ok("start a")
+    world.rewrite_record("a", lambda record: record.update(home_server=NEEDS_ANSIBLE))
+
+
+def name_server(world, name):
+    world.config["setup/test"]["global_var_common_home_server"] = world.nodes.chosen_home_server = name
+
+
+def list_protected_nodes(world):
+    names = sorted(node.name for node in world.records()["a"].nodes)
+    return [name for name in names if "/home" in world.run(f"remove-node a {name} --dry-run").output]
+
+
+def test_failed_first_setup_protects_every_node_until_the_server_is_named(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = NEEDS_ANSIBLE
+        world.nodes.setup_fails = True
+        assert "did not identify the node that serves /home" in world.run("start a").output
+        world.nodes.setup_fails = False
+        for value in (NEEDS_ANSIBLE, "{{ groups.slurm_master[0] }}", "compute1"):
+            world.config["setup/test"]["global_var_common_home_server"] = value
+            assert "serves /home (one of compute001, frontend001)" in world.run("start a").output
+        name_server(world, "compute001")
+        world.ok("start a")
+        assert world.records()["a"].home_server == "compute001"
+
+
+@pytest.mark.parametrize("stored", [NEEDS_ANSIBLE, EXPRESSION])
+def test_wrong_name_for_a_stored_expression_leaves_the_real_server_protected(tmp_path, stored):
+    with create_world("fake", tmp_path) as world:
+        start_with_unidentified_server(world)
+        world.rewrite_record("a", lambda record: record.update(home_server=stored))
+        name_server(world, "frontend001")
+        for command in ("resize a -a 1:compute", "pause a --yes"):
+            world.run(command)
+            assert "compute001" in list_protected_nodes(world), command
+        world.ok("resume a")
+        assert "the files in /home stay on compute001" in world.ok("setup a")
+        assert list_protected_nodes(world) == ["compute001", "frontend001"]
+
+
+def test_name_is_not_confirmed_while_another_possible_server_has_not_reported(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["compute_nodes_min"] = 1
+        start_with_unidentified_server(world)
+        name_server(world, "compute002")
+        world.nodes.broken = {"compute001"}
+        assert "did not identify" in world.run("setup a").output
+        assert "compute001" in list_protected_nodes(world)
+        world.nodes.broken = set()
+        assert "the files in /home stay on compute001" in world.ok("setup a")
+
+
+@pytest.fixture(params=["stored expression", "edited name"])
+def hosts(request, tmp_path):
+    """A cluster of existing hosts that mount /home from compute001, although the record does not name it."""
+
+    def make_hosts(record):
+        for node in record["nodes"]:
+            node["spec"]["host"] = node["name"]
+        record.update(home_server=EXPRESSION if request.param == "stored expression" else "frontend001")
+
+    with create_world("fake", tmp_path) as world:
+        name_server(world, "compute001")
+        world.ok("start a")
+        world.rewrite_record("a", make_hosts)
+        yield world
+
+
+def test_host_that_serves_home_cannot_be_released_alone(hosts):
+    refused = hosts.run("remove-node a compute001 --yes --discard-data")
+    assert "compute001 cannot be released before the other hosts" in refused.output
+
+
+def test_stop_releases_the_host_that_serves_home_last(hosts, monkeypatch):
+    def stop_instances(provider, ids):
+        batches.append([names[instance] for instance in ids])
+        return original(provider, ids)
+
+    names = {node.instance_id: node.name for node in hosts.records()["a"].nodes}
+    batches, original = [], MemoryProvider.stop_instances
+    monkeypatch.setattr(MemoryProvider, "stop_instances", stop_instances)
+    hosts.ok("stop a --yes")
+    assert batches == [["frontend001"], ["compute001"]]
 
 
 @pytest.mark.parametrize("keys", [{"volumes": "data:10:/data"}, {"compute_nodes_max": 3}])

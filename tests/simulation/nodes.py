@@ -54,6 +54,7 @@ class Nodes:
         disks: contents of volumes, by file system UUID; `new_disk` for all others.
         jobs: IDs of the instances that run a job. A job ends when its node is drained.
         homes: IDs of the instances that serve /home.
+        chosen_home_server: the node that exports /home if the record names none, as Ansible would decide.
         mounts: mount points of volumes, by cluster name.
         schedulers: the schedulers of elastic clusters, by cluster name.
         broken: names of the nodes whose setup fails.
@@ -62,6 +63,7 @@ class Nodes:
     def __init__(self, patch, on_call):
         self.disks, self.new_disk = {}, ZEROS
         self.jobs, self.homes, self.mounts = set(), set(), {}
+        self.chosen_home_server = None
         self.setup_fails = self.disks_hidden = False
         self.schedulers, self.broken = defaultdict(lambda: Scheduler(self)), set()
         self._on_call = on_call
@@ -106,12 +108,14 @@ class Nodes:
         self._on_call()
         cluster = job.cluster
         if not self.setup_fails:
-            self.homes.update(node.instance_id for node in cluster.nodes if node.name == cluster.home_server)
+            if server := cluster.node(cluster.home_server) or cluster.node(self.chosen_home_server):
+                self.homes.add(server.instance_id)
             self.mounts[cluster.name] = {*job.volumes}
         failing = {node.name: "no such package" for node in cluster.nodes if self.setup_fails}
         result = FakeSetup(failing=failing | dict.fromkeys(self.broken, "no such package")).setup(job, tell)
         self.schedulers[cluster.name].register(map(cluster.node, sorted(result.checked)))
-        return result
+        exports = {name: cluster.node(name).instance_id in self.homes for name in result.checked}
+        return replace(result, exports_home=exports)
 
     def bake(self, job, tell):
         self._on_call()

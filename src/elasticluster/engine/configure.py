@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.events import Phase
+from elasticluster.engine.home_server import find_active_server, identify_server, record_server
 from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.notifications import install_notifier
@@ -108,11 +109,12 @@ def _run_setup(
         )
     require_provider(operation.cluster, operation.cluster.setup, "setup provider")
     in_use = operation.cluster.home_server is not None
-    _record_home_server(operation, options)  # first: existing secrets indicate an earlier setup
+    # First, because existing secrets indicate an earlier setup.
+    record_server(operation, make_setup_job(operation.cluster, operation.context, options))
     _generate_secrets(operation)
     if operation.context.before_setup:
         operation.context.before_setup(operation.cluster)
-    volumes = attach_volumes(operation, operation.cluster.home_server or "")
+    volumes = attach_volumes(operation, find_active_server(operation.cluster, operation.context))
     job = make_setup_job(operation.cluster.with_nodes(*recovered), operation.context, options)
     job = replace(job, joining=tuple(joining), volumes=volumes)
     targets = [node.name for node in operation.cluster.nodes if node.usable and _is_targeted(node, joining)]
@@ -121,6 +123,7 @@ def _run_setup(
         result = operation.context.setup.setup(job, operation.tell)
         if isinstance(result, DryRunResult):
             return _report_dry_run(operation, result, options)
+        identify_server(operation, result.exports_home, is_first_setup=not in_use)
         _store_results(operation, result, joining)
     if not (joining or result.partial or result.error or result.failures):
         operation.cluster = replace(operation.cluster, pending_edits=())
@@ -174,25 +177,6 @@ def _generate_secrets(operation: Operation) -> None:
     if new:
         operation.cluster = replace(operation.cluster, secrets={**operation.cluster.secrets, **new})
         operation.save()
-
-
-def _record_home_server(operation: Operation, options: StartOptions) -> None:
-    """Store the server, or warn if the stored one still exists and the configuration names another."""
-    cluster, context = operation.cluster, operation.context
-    stored = cluster.home_server
-    if stored == "":
-        return
-    server = context.setup.home_server(make_setup_job(cluster, context, options))
-    if stored is None or (cluster.node(server) and not cluster.node(stored)):
-        operation.cluster = replace(cluster, home_server=server)
-        operation.save()
-        if server and not (cluster.node(server) or cluster.bake):
-            operation.warn(
-                "Only Ansible can evaluate `common_home_server`. "
-                "Replace it with the node's name before the next `start`, `setup`, `resize` or `resume`."
-            )
-    elif server not in ("", stored):
-        operation.warn(f"`common_home_server` is now {server}, but the files in /home stay on {stored}.")
 
 
 def _is_targeted(node: NodeRecord, joining: Collection[str]) -> bool:

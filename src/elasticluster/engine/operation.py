@@ -23,6 +23,7 @@ from elasticluster.engine.events import (
     ignore,
 )
 from elasticluster.engine.evidence import record_failures
+from elasticluster.engine.inspection.systems import HOME
 from elasticluster.engine.limits.ledger import settle
 from elasticluster.engine.limits.prices import PriceLookup
 from elasticluster.engine.plan import FlavorChange
@@ -218,16 +219,23 @@ def ask_home_server(cluster: ClusterRecord, setup: SetupProvider) -> str:
     return setup.home_server(SetupJob(cluster=cluster, key=no_key, known_hosts_path=""))
 
 
-def update_home_server(cluster: ClusterRecord, context: Context) -> ClusterRecord:
-    """Use the configured server if the stored one is a removed node, or an expression stored by 2.0.0.
+def list_home_holders(cluster: ClusterRecord, setup: SetupProvider) -> list[str]:
+    """Return the nodes that may hold the files in ``/home``."""
+    return [name for data in setup.list_data(cluster) if data.description == HOME for name in data.nodes]
 
-    This must precede the start of new nodes, which could reuse the name or change the expression's value.
+
+def update_home_server(cluster: ClusterRecord, context: Context) -> ClusterRecord:
+    """Use the configured server if the stored one names no node, and no other node can hold the files.
+
+    This must precede the start of new nodes, which could reuse the name or change an expression's value.
     """
     if not cluster.home_server or cluster.node(cluster.home_server):
         return cluster
     existing = cluster.without([node.name for node in cluster.nodes if not node.requested])
     server = ask_home_server(existing, context.setup)
-    return replace(cluster, home_server=server) if existing.node(server) else cluster
+    if existing.node(server) and {*list_home_holders(existing, context.setup)} <= {server}:
+        return replace(cluster, home_server=server)
+    return cluster
 
 
 def reject_bake_cluster(cluster: ClusterRecord) -> None:

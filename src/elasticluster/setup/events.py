@@ -39,6 +39,7 @@ class PlaybookEvents:
         checks: health check results reported by the playbooks; see :func:`_parse_checks`.
         busy: ``"busy NODE JOB"`` lines from each queried system.
         os_releases: the os-release(5) fields that each node reported.
+        exports_home: see :class:`SetupResult`.
         facts: the shared facts that each node reported; only in pull mode.
         survivors: the nodes that have not failed, once the run pauses for self-configuring workers.
         summary: the nodes that reported each notice or warning, to be emitted once at the end of the run.
@@ -52,6 +53,7 @@ class PlaybookEvents:
     checks: Json = field(default_factory=dict)
     busy: Mapping[str, Sequence[str]] = field(default_factory=dict)
     os_releases: dict[str, Mapping[str, str]] = field(default_factory=dict)
+    exports_home: dict[str, bool] = field(default_factory=dict)
     facts: dict[str, dict[str, Json]] = field(default_factory=dict)
     survivors: Sequence[str] | None = None
     summary: dict[tuple[type[Notice | Warned], str], list[str]] = field(default_factory=dict)
@@ -68,10 +70,8 @@ class PlaybookEvents:
                 emit(TaskStarted(event["play"], event["task"], **details))
             case "done":
                 self._handle_task_result(event, emit)
-            case "os":
-                self.os_releases[event["node"]] = event["release"]
-            case "facts":
-                self.facts.setdefault(event["node"], {}).update(event["facts"])
+            case "os" | "home" | "facts":
+                self._store_node_report(event["node"], event)
             case "pause":
                 self.survivors = event["survivors"]
             case "warning":
@@ -80,6 +80,15 @@ class PlaybookEvents:
                 self._add_to_summary(event["node"], event["messages"])
             case "end":
                 self._handle_end(event, emit)
+
+    def _store_node_report(self, node: str, event: Mapping[str, Any]) -> None:
+        match event["event"]:
+            case "os":
+                self.os_releases[node] = event["release"]
+            case "home":
+                self.exports_home[node] = event["exports"]
+            case "facts":
+                self.facts.setdefault(node, {}).update(event["facts"])
 
     def _add_to_summary(self, node: str, messages: Mapping[str, Json]) -> None:
         """Collect a task's ``notices`` and ``warnings``. In them, ``{nodes}`` stands for the node names."""
@@ -145,6 +154,7 @@ class PlaybookEvents:
             unverified=() if error else tuple(g for g in unchecked if unchecked[g] - failures.keys()),
             changed={node: stats["changed"] for node, stats in self.nodes.items()},
             error=error,
+            exports_home=self.exports_home,
         )
 
     def _unchecked_failures(

@@ -15,6 +15,7 @@ from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import ClusterRecord, Json, Layer, NodeRecord, NodeState
 from elasticluster.naming import format_names
 from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
+from elasticluster.setup.expressions import evaluate_expression, needs_ansible
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value
@@ -22,7 +23,6 @@ from elasticluster.setup.variables import convert_value
 _VARIABLE = "common_home_server"
 _GROUP = "nfs_server"
 _CLASSES_WITH_CONTROLLER = ("batch", "data")
-_UNKNOWN_PLUGIN_RE = re.compile("No (filter|test) named")
 
 
 def find_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -57,13 +57,12 @@ def resolve_home_server(
 
 def list_home_holders(settings: Settings, cluster: ClusterRecord) -> list[str]:
     """Return the server and every other node that may hold the files in ``/home``."""
-    names = {find_home_server(settings, cluster), cluster.home_server or ""}
-    for variables in settings.kind_vars.values():
-        names |= _list_candidates(variables, settings, cluster)
-    holders = [node.name for node in cluster.nodes if node.name in names]
-    if not holders and is_template(cluster.home_server):  # only Ansible knew the result
-        holders = [node.name for node in cluster.nodes if node.requested]
-    return sorted(holders)
+    kinds = settings.kind_vars.values()
+    candidates = {name for variables in kinds for name in _list_candidates(variables, settings, cluster)}
+    if is_template(cluster.home_server) and not candidates:  # a configured name may be wrong
+        candidates = {node.name for node in cluster.nodes if node.requested}
+    names = {find_home_server(settings, cluster), cluster.home_server, *candidates}
+    return sorted(node.name for node in cluster.nodes if node.name in names)
 
 
 def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster: ClusterRecord) -> set[str]:
@@ -72,15 +71,15 @@ def _list_candidates(variables: Mapping[str, Json], settings: Settings, cluster:
         return set()
     if server := cluster.node(cluster.home_server or ""):  # the files are there, whatever it yields now
         return {server.name}
-    if cluster.home_server and _evaluate(cluster.home_server, variables, settings, cluster.nodes) is None:
+    if cluster.home_server and needs_ansible(cluster.home_server, variables, settings, cluster.nodes):
         return set()
 
     expressions = {str(value) for value in (variables[_VARIABLE], cluster.home_server) if is_template(value)}
 
     def evaluate(members: Collection[str]) -> set[str]:
         nodes = [node for node in cluster.nodes if node.name in members]
-        results = (_evaluate(expression, variables, settings, nodes) for expression in expressions)
-        return {name for name in results if name and cluster.node(name)}
+        results = (evaluate_expression(expression, variables, settings, nodes) for expression in expressions)
+        return {name for name in results if cluster.node(name)}
 
     every_node = {node.name for node in cluster.nodes}
     started = {node.name for node in cluster.nodes if _has_started(node)}
@@ -103,31 +102,6 @@ def _has_started(node: NodeRecord) -> bool:
     if node.state is NodeState.DOWN:
         return node.failure is not None and node.failure.layer in (Layer.SETUP, Layer.CHECK)
     return node.state not in (NodeState.PLANNED, NodeState.CREATING, NodeState.RUNNING)
-
-
-def _evaluate(
-    expression: str, variables: Mapping[str, Json], settings: Settings, nodes: Sequence[NodeRecord]
-) -> str | None:
-    """Return the result, an empty string if the expression is invalid, or None if it needs Ansible."""
-    from jinja2 import StrictUndefined, meta
-    from jinja2.sandbox import SandboxedEnvironment
-
-    members = [(node.name, {"all", *settings.expand_groups(node.kind)}) for node in nodes]
-    known = {*settings.catalog.groups}.union(*(names for _, names in members))
-    parts = {name: (name,) for name in known} | {**settings.catalog.older}
-    groups = {group: [name for name, has in members if {*parts[group]} <= has] for group in parts}
-    values = {name: value for name, value in variables.items() if not is_template(str(value))}
-    environment = SandboxedEnvironment(undefined=StrictUndefined)
-    unknown: set[str] = set()
-    try:
-        parsed = environment.parse(expression)
-        unknown = meta.find_undeclared_variables(parsed) - {*values, "groups"}
-        template = environment.from_string(parsed)
-        result = template.render({**variables, "groups": groups, "elasticluster": {"groups": groups}})
-    except Exception as error:  # noqa: BLE001 - it can raise anything; `check_home_server` reports it
-        return None if unknown or _UNKNOWN_PLUGIN_RE.match(str(error)) else ""
-    uses_facts = any(name.startswith(("ansible_", "hostvars")) for name in unknown)  # perhaps with a default
-    return None if uses_facts or (unknown and result not in dict(members)) else result
 
 
 def _choose_home_server(settings: Settings, cluster: ClusterRecord) -> str:
@@ -164,12 +138,12 @@ def check_home_server(
         if not server or server in names:
             return
         kinds = settings.kind_vars.values()
-        needs_ansible = any(_evaluate(server, values, settings, cluster.nodes) is None for values in kinds)
-        if needs_ansible and not (cluster.volumes or cluster.elastic):
+        is_deferred = any(needs_ansible(server, variables, settings, cluster.nodes) for variables in kinds)
+        if is_deferred and not (cluster.volumes or cluster.elastic):
             return
         wants_nfs = any(is_home_on_nfs(variables, {"shared_home": "volume"}) for variables in kinds)
         if wants_nfs or not cloud_shares_home():  # otherwise the variable has no effect
-            why = "; volumes and autoscaling need it before Ansible runs" if needs_ansible else ""
+            why = "; volumes and autoscaling need it before Ansible runs" if is_deferred else ""
             yield f"{_VARIABLE}: expected the name of a node, such as {names[0]}, not {quote(server)}{why}"
 
 
@@ -185,17 +159,17 @@ def _check_stored_server(settings: Settings, cluster: ClusterRecord, names: Sequ
     elif server in names:
         if cluster.volumes and server != stored and stored in names:
             yield f"{_VARIABLE}: expected {stored}, which has the volumes, not {quote(server)}"
-    elif is_template(server) or is_template(stored):  # it needs Ansible, or 2.0.0 stored it unevaluated
+    elif is_template(stored):  # by 2.0.0, or by a first setup that did not reach the server
         holders = list_home_holders(settings, cluster)
         choice = f" (one of {format_names(holders)})" if holders else ""
         yield (
             f"{_VARIABLE}: expected the name of the node that serves /home{choice}, not {quote(server)}; "
             "`findmnt /home` on any other node shows its address"
         )
-    elif server == stored or node:
+    elif node or server == stored or is_template(server):
         yield (
-            f"node '{server}' serves /home and cannot be removed; if it has already gone, "
-            f"add it again or set {_VARIABLE} to another node"
+            f"node '{server if node else stored}' serves /home and cannot be removed; "
+            f"if it has already gone, add it again or set {_VARIABLE} to another node"
         )
     else:
         yield f"{_VARIABLE}: expected {stored}, which serves /home, not {quote(server)}"

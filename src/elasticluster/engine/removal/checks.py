@@ -7,10 +7,11 @@ from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
+from elasticluster.engine.home_server import find_active_server
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.inspection.live import LiveState, may_have_services, read_live_state
 from elasticluster.engine.inspection.systems import StoredData
-from elasticluster.engine.operation import Context, Operation, reject_bake_cluster
+from elasticluster.engine.operation import Context, Operation, list_home_holders, reject_bake_cluster
 from elasticluster.engine.removal.losses import describe_data, find_data
 from elasticluster.engine.removal.unsaved import check_nodes, format_kept_hint
 from elasticluster.exceptions import (
@@ -83,7 +84,7 @@ def plan_removal(
     names = [node.name for node in cluster.nodes if node.name in names and node.staying]
     if not names:
         return RemovalPlan()
-    _reject_releasing_home_server(cluster, names)
+    _reject_releasing_home_server(cluster, context, names)
     held = _find_held_data(cluster, context, names, options)
     if options.configure and not (held and options.discard_data):
         reject_essential_removal(cluster, context, names, _DISCARD_HINT if held else "")
@@ -119,12 +120,16 @@ def _reject_paused_with_data(cluster: ClusterRecord, context: Context, stopped: 
         )
 
 
-def _reject_releasing_home_server(cluster: ClusterRecord, names: Collection[str]) -> None:
+def _reject_releasing_home_server(cluster: ClusterRecord, context: Context, names: Collection[str]) -> None:
     """Logins would hang on the other hosts, which could then not be released."""
-    server = cluster.home_server
-    if cluster.uses_existing_hosts and server in names and len(cluster.nodes) > 1:
+    if not (cluster.uses_existing_hosts and cluster.home_server and len(cluster.nodes) > 1):
+        return
+    servers = [find_active_server(cluster, context), cluster.home_server]
+    if not cluster.node(cluster.home_server):
+        servers += list_home_holders(cluster, context.setup)
+    if name := next((name for name in names if name in servers), ""):
         raise ClusterError(
-            f"Node {server} cannot be released before the other hosts, which may mount its /home.",
+            f"Node {name} cannot be released before the other hosts, which may mount its /home.",
             hint=f"To end all jobs and release all hosts: {CommandLine('stop', cluster.name)}",
         )
 

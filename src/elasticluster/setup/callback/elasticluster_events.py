@@ -96,7 +96,10 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         self._emit_result(result, "changed" if result.is_changed() else "ok")
         if self._shared_facts:
             self._share_facts(result)
-        system = (result.result.get("ansible_facts") or {}).get("common_system")
+        facts = result.result.get("ansible_facts") or {}
+        if "common_exports_home" in facts:
+            self._write(event="home", node=result.host.get_name(), exports=bool(facts["common_exports_home"]))
+        system = facts.get("common_system")
         if isinstance(system, dict) and "os_release" in system:
             self._write(event="os", node=result.host.get_name(), release=system["os_release"])
         if isinstance(summary := result.result.get("elasticluster_summary"), dict):

@@ -20,7 +20,7 @@ from elasticluster.engine.ssh_targets import login_node
 from elasticluster.model import Json, NodeRecord
 from elasticluster.naming import format_names, printable
 from elasticluster.setup.arguments import split
-from elasticluster.setup.home import find_home_server
+from elasticluster.setup.home import list_home_holders
 from elasticluster.setup.inventory import get_active_nodes, get_nodes_to_notify
 from elasticluster.setup.pull.runtime import list_python_versions
 from elasticluster.setup.pull.sessions import Conversation, open_sessions
@@ -228,7 +228,7 @@ def _list_servers(settings: Settings, job: SetupJob) -> set[str]:
     login, first = login_node(job.cluster), get_active_nodes(job)[:1]
     return {
         *get_nodes_to_notify(job, settings),
-        find_home_server(settings, job.cluster),
+        *list_home_holders(settings, job.cluster),
         *(node.name for node in (login, *first) if node),
     }
 

@@ -113,6 +113,8 @@ accounts=false
 if [ -e $registry ]; then accounts=true; fi
 mounts=false
 if grep -qs ',comment=elasticluster ' /etc/fstab; then mounts=true; fi
+exports=false
+if [ -e /etc/exports.d/elasticluster.exports ]; then exports=true; fi
 container=false
 if [ -e /run/systemd/container ]; then container=true; fi
 clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
@@ -120,6 +122,6 @@ printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "cloc
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
 printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
 printf '"addresses": "%s", ' "$(hostname -I 2>/dev/null)"
-printf '"login_uid": %s, "accounts": %s, "mounts": %s, ' "$(id -u "$login")" "$accounts" "$mounts"
+printf '"login_uid": %s, "accounts": %s, "mounts": %s, "exports": %s, ' "$(id -u "$login")" "$accounts" "$mounts" "$exports"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"

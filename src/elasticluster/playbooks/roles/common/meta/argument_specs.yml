@@ -74,8 +74,8 @@ argument_specs:
         description:
           - Name of the node that exports C(/home) over NFS; empty for none.
           - >-
-            An expression that uses facts, Ansible filters or templated variables works only for the first setup, and not
-            with volumes or autoscaling. Afterwards, replace it with the node's name.
+            An expression is evaluated once, at the first setup. With volumes or autoscaling, it cannot use facts, Ansible
+            filters or templated variables.
           - >-
             By default chosen at the first setup, in order of preference: the C(nfs_server) node, the controller of the first
             batch or data system, or the login node.
