@@ -975,7 +975,7 @@ class SetupResult:
         changed: number of changed tasks by node name.
         error: the error that aborted the run, such as an unreadable playbook, or empty.
         partial: whether the user's arguments excluded tasks or nodes.
-        exports_home: whether each node that reached that step exports ``/home``, or has in the past.
+        exports_home: whether each node that setup inspected exports ``/home``, or has in the past.
     """
 
     failures: Mapping[str, Failure] = field(default_factory=dict)

@@ -14,6 +14,10 @@ AFTER = """
   gather_facts: false
   tasks:
     - ansible.builtin.copy: {content: uploaded, dest: /etc/uploaded, mode: "0644"}
+- hosts: frontend001
+  gather_facts: false
+  tasks:
+    - ansible.builtin.copy: {content: "{{ common_system.exports | lower }}", dest: /etc/before, mode: "0644"}
 """
 CONFIGURATION = """
 [cloud/virtual]
@@ -77,6 +81,7 @@ def test_edits_of_users_and_mounts_succeed_at_once_although_nfs_squashes_root(cl
     set_up(global_var_common_users="{bob: 2012}")
     assert on_worker("id -u bob; cat /etc/fstab /proc/mounts | grep -c /home/archive || :") == ["2012", "0"]
     assert cluster.ssh("stat -c %u /home/bob", cluster="home").strip() == "2012"
+    assert cluster.ssh("cat /etc/before", cluster="home").strip() == "true"  # it already exported /home
 
 
 def test_only_the_node_that_serves_shared_home_is_protected_from_removal(cluster):

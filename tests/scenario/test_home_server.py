@@ -88,6 +88,7 @@ def test_home_server_with_volumes_cannot_be_changed(tmp_path):
         "{{ groups.slurm_workers | first }}",
         "{{ kind }}001",
         "{{ groups.all | min }}",
+        "{{ (groups.all | reject('in', groups.slurm_master))[0] }}",
         "{{ (groups.nfs_server + elasticluster.groups.slurm_worker)[0] }}",
     ],
 )
@@ -127,7 +128,7 @@ def test_expression_that_names_no_node_before_setup_is_rejected(tmp_path, expres
     [
         "{{ hostvars[groups.slurm_worker[0]].ansible_hostname }}",
         "{{ groups.all | intersect(groups.slurm_worker) | first }}",
-        "{{ groups.all | select('match', 'comp') | first }}",
+        "{{ groups.all | select('match', 'comp') | last }}",
         "{{ nested }}",
         "{{ ansible_play_hosts[1] if ansible_play_hosts is defined else 'frontend001' }}",
     ],
@@ -189,8 +190,14 @@ def test_wrong_name_for_a_stored_expression_leaves_the_real_server_protected(tmp
             world.run(command)
             assert "compute001" in list_protected_nodes(world), command
         world.ok("resume a")
-        assert "the files in /home stay on compute001" in world.ok("setup a")
-        assert list_protected_nodes(world) == ["compute001", "frontend001"]
+        assert "Several nodes export it: compute001, frontend001" in world.ok("setup a")
+        name_server(world, "compute001")
+        assert "Several nodes export it" in world.ok("setup a")
+        assert "compute001" in list_protected_nodes(world)
+        world.nodes.homes.remove(world.records()["a"].node("frontend001").instance_id)  # as the warning says
+        assert "did not identify" not in world.ok("setup a")
+        assert world.records()["a"].home_server == "compute001"
+        world.ok("remove-node a compute002 --yes")
 
 
 def test_name_is_not_confirmed_while_another_possible_server_has_not_reported(tmp_path):
@@ -199,43 +206,68 @@ def test_name_is_not_confirmed_while_another_possible_server_has_not_reported(tm
         start_with_unidentified_server(world)
         name_server(world, "compute002")
         world.nodes.broken = {"compute001"}
-        assert "did not identify" in world.run("setup a").output
+        assert "while all nodes are up" in world.run("setup a").output
         assert "compute001" in list_protected_nodes(world)
-        world.nodes.broken = set()
-        assert "the files in /home stay on compute001" in world.ok("setup a")
 
 
-@pytest.fixture(params=["stored expression", "edited name"])
-def hosts(request, tmp_path):
-    """A cluster of existing hosts that mount /home from compute001, although the record does not name it."""
+def test_name_is_accepted_if_no_node_exports_home(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_shared_home"] = "none"
+        world.config["setup/test"]["global_var_common_home_server"] = NEEDS_ANSIBLE
+        world.ok("start a")
+        world.config["setup/test"]["global_var_common_home_server"] = "compute001"
+        assert "did not identify" not in world.ok("setup a")
+        assert world.records()["a"].home_server == "compute001"
 
-    def make_hosts(record):
+
+def start_on_hosts(world, *, stored, configured):
+    def rewrite(record):
         for node in record["nodes"]:
             node["spec"]["host"] = node["name"]
-        record.update(home_server=EXPRESSION if request.param == "stored expression" else "frontend001")
+        record.update(home_server=stored)
 
+    world.config["cluster/a"]["compute_nodes"] = 2
+    name_server(world, configured)
+    world.ok("start a")
+    world.rewrite_record("a", rewrite)
+
+
+@pytest.mark.parametrize(
+    ("stored", "configured", "kept"),
+    [
+        (EXPRESSION, EXPRESSION, ["compute001"]),
+        (NEEDS_ANSIBLE, NEEDS_ANSIBLE, ["frontend001", "compute001", "compute002"]),
+        (NEEDS_ANSIBLE, "compute001", ["compute001"]),
+        ("compute002", "compute001", ["compute001", "compute002"]),
+    ],
+)
+def test_host_that_may_serve_home_cannot_be_released_alone(tmp_path, stored, configured, kept):
     with create_world("fake", tmp_path) as world:
-        name_server(world, "compute001")
-        world.ok("start a")
-        world.rewrite_record("a", make_hosts)
-        yield world
+        start_on_hosts(world, stored=stored, configured=configured)
+        for name in ("frontend001", "compute001", "compute002"):
+            output = world.run(f"remove-node a {name} --discard-data --dry-run").output
+            assert ("cannot be released before the other hosts" in output) == (name in kept), output
 
 
-def test_host_that_serves_home_cannot_be_released_alone(hosts):
-    refused = hosts.run("remove-node a compute001 --yes --discard-data")
-    assert "compute001 cannot be released before the other hosts" in refused.output
-
-
-def test_stop_releases_the_host_that_serves_home_last(hosts, monkeypatch):
+@pytest.mark.parametrize(
+    ("stored", "expected"),
+    [
+        (EXPRESSION, [{"frontend001", "compute002"}, {"compute001"}]),
+        ("compute002", [{"frontend001"}, {"compute001"}, {"compute002"}]),
+    ],
+)
+def test_stop_releases_the_hosts_that_serve_home_last(tmp_path, monkeypatch, stored, expected):
     def stop_instances(provider, ids):
-        batches.append([names[instance] for instance in ids])
+        batches.append({names[instance] for instance in ids})
         return original(provider, ids)
 
-    names = {node.instance_id: node.name for node in hosts.records()["a"].nodes}
     batches, original = [], MemoryProvider.stop_instances
     monkeypatch.setattr(MemoryProvider, "stop_instances", stop_instances)
-    hosts.ok("stop a --yes")
-    assert batches == [["frontend001"], ["compute001"]]
+    with create_world("fake", tmp_path) as world:
+        start_on_hosts(world, stored=stored, configured="compute001")
+        names = {node.instance_id: node.name for node in world.records()["a"].nodes}
+        world.ok("stop a --yes")
+    assert batches == expected
 
 
 @pytest.mark.parametrize("keys", [{"volumes": "data:10:/data"}, {"compute_nodes_max": 3}])

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
 from elasticluster.engine.events import Phase
-from elasticluster.engine.home_server import find_active_server, identify_server, record_server
+from elasticluster.engine.home_server import find_server, identify_server, record_server
 from elasticluster.engine.hosts.claims import back_up_hosts
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.notifications import install_notifier
@@ -114,7 +114,7 @@ def _run_setup(
     _generate_secrets(operation)
     if operation.context.before_setup:
         operation.context.before_setup(operation.cluster)
-    volumes = attach_volumes(operation, find_active_server(operation.cluster, operation.context))
+    volumes = attach_volumes(operation, find_server(operation.cluster, operation.context))
     job = make_setup_job(operation.cluster.with_nodes(*recovered), operation.context, options)
     job = replace(job, joining=tuple(joining), volumes=volumes)
     targets = [node.name for node in operation.cluster.nodes if node.usable and _is_targeted(node, joining)]

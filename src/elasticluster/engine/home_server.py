@@ -7,7 +7,7 @@ The stored value may name no node: it can be an expression that only the setup t
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster.engine.operation import (
@@ -23,12 +23,19 @@ from elasticluster.model import ClusterRecord
 from elasticluster.naming import format_names
 
 
-def find_active_server(cluster: ClusterRecord, context: Context) -> str:
-    """Return the server whose ``/home`` the nodes mount, which may no longer be the stored one."""
-    with contextlib.suppress(ElastiClusterError):  # a missing setup provider must not prevent a stop
-        if cluster.home_server and cluster.node(name := ask_home_server(cluster, context.setup)):
-            return name
-    return cluster.home_server or ""
+def list_servers(cluster: ClusterRecord, context: Context) -> list[str]:
+    """Return the stored server and then the configured one, which differ if the setting has been edited."""
+    names = [cluster.home_server or ""]
+    if cluster.home_server:
+        with contextlib.suppress(ElastiClusterError):  # a missing setup provider must not prevent a stop
+            names.append(ask_home_server(cluster, context.setup))
+    return [name for name in dict.fromkeys(names) if cluster.node(name)]
+
+
+def find_server(cluster: ClusterRecord, context: Context) -> str:
+    """Return the name of the node with the files, or the stored value if no such node is known."""
+    stored = cluster.home_server or ""
+    return stored if cluster.node(stored) else next(iter(list_servers(cluster, context)), stored)
 
 
 def record_server(operation: Operation, job: SetupJob) -> None:
@@ -56,17 +63,30 @@ def identify_server(operation: Operation, exports: Mapping[str, bool], *, is_fir
     if not cluster.home_server or cluster.node(cluster.home_server) or cluster.bake:
         return
     holders, configured = list_home_holders(cluster, setup), ask_home_server(cluster, setup)
-    exporters = {name for name in holders if exports.get(name)}
-    servers = exporters - {configured} or exporters  # a wrong name makes that node a second server
-    if len(servers) == 1 and (is_first_setup or exports.keys() >= {*holders}):
-        operation.cluster = replace(cluster, home_server=servers.pop())
+    if not holders:
+        return
+    exporters = [name for name in holders if exports.get(name)]
+    server = exporters[0] if exporters else configured
+    is_complete = is_first_setup or exports.keys() >= {*holders}
+    if is_complete and len(exporters) <= 1 and (not server or cluster.node(server)):
+        operation.cluster = replace(cluster, home_server=server)
         operation.save()
         _warn_if_moved(operation, configured)
-    elif holders:
-        operation.warn(
-            "Setup did not identify the node that serves /home, "
-            f"so removing {format_names(holders)} needs `--discard-data`."
+    else:
+        operation.warn(_describe_uncertainty(holders, exporters))
+
+
+def _describe_uncertainty(holders: Sequence[str], exporters: Sequence[str]) -> str:
+    remedy = "Set `common_home_server` to its name, and run `setup` while all nodes are up."
+    if len(exporters) > 1:
+        remedy = (
+            f"Several nodes export it: {format_names(exporters)}. Set `common_home_server` to the one with "
+            "the files, delete /etc/exports.d/elasticluster.exports on the others, and run `setup`."
         )
+    return (
+        "Setup did not identify the node that serves /home, "
+        f"so removing {format_names(holders)} needs `--discard-data`. {remedy}"
+    )
 
 
 def _warn_if_moved(operation: Operation, configured: str) -> None:

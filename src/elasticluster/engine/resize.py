@@ -17,7 +17,7 @@ from elasticluster.engine.configure import (
 )
 from elasticluster.engine.events import Phase
 from elasticluster.engine.evidence import record_lost_instances
-from elasticluster.engine.home_server import find_active_server
+from elasticluster.engine.home_server import find_server
 from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
 from elasticluster.engine.inspection.live import find_dead_nodes, read_live_state
 from elasticluster.engine.inspection.status import read_status
@@ -139,7 +139,7 @@ def remove_nodes(
     _hand_over(operation, kept if plan.drain_from else ())
     leaving = [operation.node(node.name) for node in leaving if node.name not in kept]
     record_lost_instances(cluster, context, instances, {node.name for node in leaving})
-    server = (find_active_server(cluster, context) or cluster.nodes[0].name) if leaving else ""
+    server = (find_server(cluster, context) or cluster.nodes[0].name) if leaving else ""
     if any(node.name == server for node in leaving):
         flush_volumes(operation, server)
     operation.update(replace(node, state=NodeState.LEAVING, failure=None) for node in leaving)

@@ -9,7 +9,7 @@ from typing import Protocol
 
 from elasticluster.engine.account import check_account, list_cluster_instances
 from elasticluster.engine.events import Phase
-from elasticluster.engine.home_server import find_active_server
+from elasticluster.engine.home_server import find_server, list_servers
 from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.enforce import relax_budget
@@ -108,7 +108,7 @@ def stop_cluster(
         if not force:
             raise
     warn_about_untracked_instances(operation)
-    flush_volumes(operation, find_active_server(cluster, context))
+    flush_volumes(operation, find_server(cluster, context))
     _report_losses(cluster, context)
     instances, errors = _find_instances_to_destroy(operation, recorder, force=force)
     _save_history(operation, recorder, remote)
@@ -173,15 +173,17 @@ def _stop_instances(
 
     Logins hang on a host whose NFS server has gone, so that host could no longer be released.
     """
-    provider = operation.context.provider
-    server = operation.cluster.node(find_active_server(operation.cluster, operation.context))
-    if not (server and server.spec.host and server.instance_id):
-        return provider.stop_instances(instances)
-    failures = provider.stop_instances([item for item in instances if item != server.instance_id])
-    if failures and not force:
-        reason = InstanceError("kept until the other hosts are released, because they may depend on it")
-        return {**failures, server.instance_id: reason}
-    return {**failures, **provider.stop_instances([server.instance_id])}
+    cluster, provider = operation.cluster, operation.context.provider
+    names = list_servers(cluster, operation.context) if cluster.uses_existing_hosts else []
+    servers = [instance for name in reversed(names) if (instance := operation.node(name).instance_id)]
+    failures = dict(provider.stop_instances([item for item in instances if item not in servers]))
+    for server in servers:
+        if failures and not force:
+            reason = "kept until the other hosts are released, because they may depend on it"
+            failures[server] = InstanceError(reason)
+        else:
+            failures |= provider.stop_instances([server])
+    return failures
 
 
 def destroy_nodes(

@@ -148,13 +148,15 @@ class PlaybookEvents:
             failures = _setup_failures(all_nodes - passed, error) | failures
         else:
             failures = self._unchecked_failures(groups, unchecked, settings) | failures
+        # A custom playbook need not use the role that exports /home and reports it.
+        silent = self.nodes.keys() - failures.keys() if settings.playbook else ()
         return SetupResult(
             failures=failures,
             checked=frozenset(passed - failures.keys()),
             unverified=() if error else tuple(g for g in unchecked if unchecked[g] - failures.keys()),
             changed={node: stats["changed"] for node, stats in self.nodes.items()},
             error=error,
-            exports_home=self.exports_home,
+            exports_home=dict.fromkeys(silent, False) | self.exports_home,
         )
 
     def _unchecked_failures(

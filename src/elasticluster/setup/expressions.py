@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Mapping, Sequence
+import functools
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from elasticluster.model import Json, NodeRecord
 from elasticluster.setup.formats import is_template
@@ -43,6 +44,7 @@ def _render(
 
     groups = _build_groups(settings, nodes)
     environment = SandboxedEnvironment(undefined=StrictUndefined)
+    environment.filters = {name: _make_eager(function) for name, function in environment.filters.items()}
     known = {"groups", *(name for name, value in variables.items() if not is_template(str(value)))}
     unknown: set[str] = set()
     try:
@@ -60,6 +62,17 @@ def _render(
     if unknown and all(node.name != result for node in nodes):  # for example, another expression
         raise _NeedsAnsibleError
     return result
+
+
+def _make_eager(function: Callable[..., object]) -> Callable[..., object]:
+    """Make a filter return a list instead of an iterator, as in Ansible, so that ``| last`` can follow it."""
+
+    @functools.wraps(function)
+    def call(*args: object, **kwargs: object) -> object:
+        result = function(*args, **kwargs)
+        return list(result) if isinstance(result, Iterator) else result
+
+    return call
 
 
 def _build_groups(settings: Settings, nodes: Sequence[NodeRecord]) -> dict[str, list[str]]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.configure import StartOptions, make_setup_job
-from elasticluster.engine.home_server import find_active_server
+from elasticluster.engine.home_server import list_servers
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.inspection.live import LiveState, may_have_services, read_live_state
 from elasticluster.engine.inspection.systems import StoredData
@@ -124,9 +124,7 @@ def _reject_releasing_home_server(cluster: ClusterRecord, context: Context, name
     """Logins would hang on the other hosts, which could then not be released."""
     if not (cluster.uses_existing_hosts and cluster.home_server and len(cluster.nodes) > 1):
         return
-    servers = [find_active_server(cluster, context), cluster.home_server]
-    if not cluster.node(cluster.home_server):
-        servers += list_home_holders(cluster, context.setup)
+    servers = list_servers(cluster, context) or list_home_holders(cluster, context.setup)
     if name := next((name for name in names if name in servers), ""):
         raise ClusterError(
             f"Node {name} cannot be released before the other hosts, which may mount its /home.",

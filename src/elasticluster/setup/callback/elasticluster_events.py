@@ -97,11 +97,12 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         if self._shared_facts:
             self._share_facts(result)
         facts = result.result.get("ansible_facts") or {}
-        if "common_exports_home" in facts:
-            self._write(event="home", node=result.host.get_name(), exports=bool(facts["common_exports_home"]))
         system = facts.get("common_system")
         if isinstance(system, dict) and "os_release" in system:
             self._write(event="os", node=result.host.get_name(), release=system["os_release"])
+            self._write(event="home", node=result.host.get_name(), exports=bool(system.get("exports")))
+        if "common_exports_home" in facts:
+            self._write(event="home", node=result.host.get_name(), exports=True)
         if isinstance(summary := result.result.get("elasticluster_summary"), dict):
             self._write(event="summary", node=result.host.get_name(), messages=summary)
         items = result.result.get("results")

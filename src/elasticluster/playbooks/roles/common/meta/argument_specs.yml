@@ -74,7 +74,7 @@ argument_specs:
         description:
           - Name of the node that exports C(/home) over NFS; empty for none.
           - >-
-            An expression is evaluated once, at the first setup. With volumes or autoscaling, it cannot use facts, Ansible
+            The first setup stores the result of an expression. With volumes or autoscaling, it cannot use facts, Ansible
             filters or templated variables.
           - >-
             By default chosen at the first setup, in order of preference: the C(nfs_server) node, the controller of the first

@@ -1,4 +1,8 @@
 ---
+- name: Report that this node serves /home # the cluster record may hold only an expression
+  ansible.builtin.set_fact:
+    common_exports_home: true
+
 - name: Export the home directories
   elasticluster_files:
     files:

@@ -7,7 +7,6 @@
 - name: Determine whether the node mounts /home
   ansible.builtin.set_fact:
     common_mounts_home: "{{ inventory_hostname in common_home_clients }}"
-    common_exports_home: "{{ inventory_hostname == common_home_server or common_system.exports | default(false) }}" # for the record
     common_wanted_mounts: "{{ common_mount_points }}" # as a fact, so that the server can read it
 
 - name: Check that all nodes have the same login user
