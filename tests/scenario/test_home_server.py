@@ -200,6 +200,19 @@ def test_wrong_name_for_a_stored_expression_leaves_the_real_server_protected(tmp
         world.ok("remove-node a compute002 --yes")
 
 
+def test_stored_expression_is_not_evaluated_again_after_a_name_let_the_cluster_grow(tmp_path):
+    expression = "{{ groups.slurm_worker | last }}"
+    with create_world("fake", tmp_path) as world:
+        world.config["setup/test"]["global_var_common_home_server"] = expression
+        world.ok("start a")
+        world.rewrite_record("a", lambda record: record.update(home_server=expression))
+        name_server(world, "compute001")
+        world.ok("resize a -a 1:compute")
+        world.config["setup/test"]["global_var_common_home_server"] = expression
+        assert "expected the name of the node that serves /home" in world.run("setup a").output
+        assert "compute001" in list_protected_nodes(world)
+
+
 def test_name_is_not_confirmed_while_another_possible_server_has_not_reported(tmp_path):
     with create_world("fake", tmp_path) as world:
         world.config["cluster/a"]["compute_nodes_min"] = 1

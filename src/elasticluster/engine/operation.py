@@ -49,6 +49,9 @@ from elasticluster.model import (
     NodeState,
 )
 
+_UNCONFIRMED_SERVER = "{{ elasticluster_unconfirmed }}"
+"""An expression that may mean any node. The former one could yield another node once the cluster changes."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
@@ -233,9 +236,10 @@ def update_home_server(cluster: ClusterRecord, context: Context) -> ClusterRecor
         return cluster
     existing = cluster.without([node.name for node in cluster.nodes if not node.requested])
     server = ask_home_server(existing, context.setup)
-    if existing.node(server) and {*list_home_holders(existing, context.setup)} <= {server}:
-        return replace(cluster, home_server=server)
-    return cluster
+    if not existing.node(server):
+        return cluster
+    is_certain = {*list_home_holders(existing, context.setup)} <= {server}
+    return replace(cluster, home_server=server if is_certain else _UNCONFIRMED_SERVER)
 
 
 def reject_bake_cluster(cluster: ClusterRecord) -> None:
