@@ -163,7 +163,8 @@ def name_server(world, name):
 
 def list_protected_nodes(world):
     names = sorted(node.name for node in world.records()["a"].nodes)
-    return [name for name in names if "/home" in world.run(f"remove-node a {name} --dry-run").output]
+    results = {name: world.run(f"remove-node a {name} --dry-run") for name in names}
+    return [name for name, result in results.items() if result.code != 0 and "/home" in result.output]
 
 
 def test_failed_first_setup_protects_every_node_until_the_server_is_named(tmp_path):
