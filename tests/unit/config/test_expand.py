@@ -32,8 +32,10 @@ def section(path: Path, text: str, name: str = "cloud/a") -> Section:
         ("p%ss(w)%", "p%ss(w)%"),
         ("$TOKEN ${TOKEN}x", "t0k t0kx"),
         ("$UNSET ${UNSET} $$ $ pa$$word", "$UNSET ${UNSET} $$ $ pa$$word"),
-        ("$elasticluster_playbooks/x", f"{PLAYBOOKS}/x"),
-        ("%(elasticluster_playbooks)s/${ansible_pb_dir}", f"{PLAYBOOKS}/{PLAYBOOKS}"),
+        pytest.param("$elasticluster_playbooks/x", f"{PLAYBOOKS}/x", id="playbooks"),
+        pytest.param(
+            "%(elasticluster_playbooks)s/${ansible_pb_dir}", f"{PLAYBOOKS}/{PLAYBOOKS}", id="playbook-aliases"
+        ),
     ],
 )
 def test_references_in_values_are_expanded(
