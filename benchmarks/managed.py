@@ -29,9 +29,8 @@ def read_counters(cluster: ManagedCluster, rounds: int) -> tuple[float, int, flo
     """Wait for more rounds to end; return the time, the cloud calls and the service's CPU seconds so far."""
 
     def count_rounds() -> int:
-        return json.loads(
-            cluster.root(f"cat {layout.STORAGE}/*.autoscaler || echo '{{}}'").splitlines()[-1]
-        ).get("finished", 0)
+        report = cluster.root(f"cat {layout.STORAGE}/*.autoscaler 2>/dev/null || echo '{{}}'")
+        return json.loads(report).get("finished", 0)
 
     last = count_rounds() + rounds
     cluster.wait_for(lambda: count_rounds() >= last, timeout=60 * rounds + 60)
