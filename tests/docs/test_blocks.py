@@ -54,7 +54,14 @@ def test_every_page_with_job_examples_has_an_end_to_end_test() -> None:
     assert set(re.findall(r'run_job_examples\(\s*"(.+?)"', sources)) == set(map(name, pages("job")))
 
 
-@pytest.mark.parametrize("page", pages("shell"), ids=name)
+@pytest.mark.parametrize(
+    "page",
+    [
+        pytest.param(page, marks=pytest.mark.requires("docker") if page.name == "clouds.md" else ())
+        for page in pages("shell")
+    ],
+    ids=name,
+)
 def test_documented_shell_commands_that_need_no_cluster_run_successfully(page: Path, tmp_path: Path) -> None:
     reader = Reader.new(tmp_path)
     deploy_default(tmp_path / ".elasticluster" / "config")
