@@ -8,7 +8,7 @@ from dataclasses import asdict
 import pytest
 from tests.support.paths import RELEASED
 from tests.support.providers.clouds_under_test import CloudUnderTest, on
-from tests.support.released.record import RELEASES
+from tests.support.released.record import RELEASES, mark_slow
 from tests.support.released.resources import CREATE, OWNER, select
 
 from elasticluster.engine.ports import CloudProvider
@@ -17,9 +17,7 @@ pytestmark = pytest.mark.integration
 
 
 @on(*CREATE)
-@pytest.mark.parametrize(
-    "release", [*(pytest.param(name, marks=pytest.mark.full) for name in RELEASES[1:-1]), RELEASES[-1]]
-)
+@pytest.mark.parametrize("release", mark_slow(RELEASES[1:]))
 def test_volume_and_image_from_earlier_release_are_found_and_deleted(
     cloud: CloudUnderTest, provider: CloudProvider, release: str
 ) -> None:

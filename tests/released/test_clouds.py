@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from tests.support.paths import RELEASED, ROOT
 from tests.support.released.on_clouds import CLOUDS, NAME, Account, configured
-from tests.support.released.record import RELEASES, Home
+from tests.support.released.record import RELEASES, Home, mark_slow
 
 pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 
@@ -37,8 +37,11 @@ def remembered(home: Home, account: Account, sample: Path, closed_port: int) -> 
     ("release", "cloud"),
     [
         *(pytest.param("3b65a5c", cloud, marks=pytest.mark.full) for cloud in ("ec2", "openstack")),
-        *(pytest.param(name, cloud, marks=pytest.mark.full) for name in RELEASES[1:-1] for cloud in CLOUDS),
-        *((RELEASES[-1], cloud) for cloud in CLOUDS),
+        *(
+            pytest.param(*release.values, cloud, marks=release.marks)
+            for release in mark_slow(RELEASES[1:])
+            for cloud in CLOUDS
+        ),
     ],
 )
 def test_cluster_stored_by_an_earlier_release_can_be_listed_resized_and_stopped(

@@ -1,4 +1,4 @@
-"""This client works with the frontend and the node-side programs that 2.0.0 installed; see README.md."""
+"""This client works with the frontend and node-side programs that a release installed; see README.md."""
 
 import json
 import re
@@ -7,22 +7,28 @@ from pathlib import Path
 import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.support.paths import RELEASED, ROOT
-from tests.support.released.managed_site import BUCKETS, CURRENT, HOME, ManagedSite, extract_package
+from tests.support.released.managed_site import BUCKETS, CURRENT, HOME, PROVIDER, ManagedSite, extract_package
+from tests.support.released.record import RELEASES, mark_slow
 from tests.support.released.running import HOUR
 from tests.support.released.simulated_site import START, create_site
 
+from elasticluster.cluster._managed.bundle import bundle_software
 from elasticluster.model import InstanceState
 
 pytestmark = pytest.mark.requires("linux", "root")
 
-RELEASE = "59ff8519"
 SPENT = 12.22  # at 2 per node-hour; the frontend and compute001 are still running
 
 
+@pytest.fixture(scope="module", params=mark_slow(RELEASES[3:]))
+def release(request):
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def package(tmp_path_factory):
+def package(release, tmp_path_factory):
     """The release's own code. Without Git history, this version serves the release's files instead."""
-    return extract_package(RELEASE, tmp_path_factory.mktemp("release")) or ROOT / "src/elasticluster"
+    return extract_package(release, tmp_path_factory.mktemp("release")) or ROOT / "src/elasticluster"
 
 
 @pytest.fixture
@@ -32,9 +38,9 @@ def site(tmp_path):
 
 
 @pytest.fixture(autouse=True)
-def sample(site, package):
+def sample(site, release, package):
     """Restore the cluster. Its mirror still lists compute002, and its only remaining worker is busy."""
-    sample = site.restore(RELEASED / RELEASE / "running/managed.yaml", package)
+    sample = site.restore(RELEASED / release / "running/managed.yaml", package)
     (worker,) = site.read_remote_record().of_kind("compute")
     site.world.nodes.schedulers["a"].register([worker])
     site.world.nodes.jobs.add(worker.instance_id)
@@ -126,9 +132,9 @@ def test_resize_tells_the_frontend_and_moves_the_budget_deadline_on_old_and_new_
 
 
 def test_setup_upgrades_the_frontend_whose_autoscaler_continues_with_the_same_budget(site, sample):
-    before, key = get_software(site), site.frontend.read(f"{HOME}/key")
+    key = site.frontend.read(f"{HOME}/key")
     site.ok("setup a")
-    assert get_software(site) != before
+    assert get_software(site).name == bundle_software(PROVIDER).digest
     assert site.frontend.read(f"{HOME}/key") == key  # the workers know no other
     scheduler = site.world.nodes.schedulers["a"]
     scheduler.submit(5)

@@ -18,12 +18,11 @@ import pytest
 from tests.support.fork_server import build_cli_command
 from tests.support.paths import RELEASED, ROOT
 from tests.support.released.interface import INVENTORIES, describe_arguments
-from tests.support.released.record import INPUTS, RELEASES, Home, calls
+from tests.support.released.record import INPUTS, PREVIOUS, RELEASES, Home, calls, mark_slow
 
 pytestmark = pytest.mark.usefixtures("source")
 
-# The slow tests of the other releases overlap with those of the first and the latest.
-SLOW = [pytest.param(name, marks=pytest.mark.full if name in RELEASES[1:-1] else ()) for name in RELEASES]
+SLOW = mark_slow(RELEASES, in_ci=(RELEASES[0], PREVIOUS))
 
 
 @pytest.fixture

@@ -4,13 +4,14 @@ import json
 
 import pytest
 from tests.support.paths import RELEASED
+from tests.support.released.record import RELEASES
 from tests.support.released.running import HOUR, SETUP_FILES
 from tests.support.released.simulated_site import START
 
 pytestmark = pytest.mark.requires("linux", "root")
 
 SAMPLES = RELEASED / "dc28b0ab/running"
-EVERY_RELEASE = pytest.mark.parametrize("release", ["dc28b0ab", "59ff8519"])
+EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES[2:])
 
 
 @pytest.fixture

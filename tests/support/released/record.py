@@ -17,11 +17,18 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+import pytest
 from tests.support.paths import RELEASED
 from tests.support.released.interface import INVENTORIES, api
 
 INPUTS = Path(__file__).parent
-RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519")
+RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5")
+PREVIOUS = "59ff8519"  # the release that most users upgrade from
+
+
+def mark_slow(releases, in_ci=(PREVIOUS,)):
+    """Return releases as parameters of a slow test. They overlap, so most run only at the full level."""
+    return [pytest.param(name, marks=() if name in in_ci else pytest.mark.full) for name in releases]
 
 
 class Home:
