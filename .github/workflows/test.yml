@@ -43,6 +43,7 @@ jobs:
       - run: sudo systemctl stop docker.socket docker.service
       - run: sudo apt-get update && sudo apt-get install -y fish openssh-server python3-venv zsh
       - run: scripts/test --without=docker,root
+      - run: scripts/test --integration openssh terminal --without=docker,root
 
   macos:
     runs-on: macos-15
@@ -54,6 +55,7 @@ jobs:
           python-version: "3.13"
       - run: brew install actionlint bash fish
       - run: scripts/test --without=docker,linux,root
+      - run: scripts/test --integration openssh terminal --without=docker,linux,root
 
   distributions:
     runs-on: ubuntu-24.04
@@ -115,11 +117,13 @@ jobs:
           - jupyter
           - lifecycle
           - mac
+          - openssh
           - openstack
           - packaging
           - simulation
           - slurm
           - ssh
+          - terminal
           - vm
           - volumes
           - wheels

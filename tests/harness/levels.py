@@ -42,6 +42,9 @@ _LOOPBACK_CLOUD = [  # its instances are sshd processes, which it finds in /proc
     "scenario/test_open.py",
     "scenario/test_third_parties.py",
 ]
+_OPENSSH = [
+    f"contract/ssh/test_{name}.py" for name in ("copy*", "exec", "gateway", "prober", "runner", "tunnels")
+]
 _PACKAGING = _select_e2e("install", "lowest_versions")
 
 # (group, selectors). The first match applies, and the last row matches every test.
@@ -72,6 +75,8 @@ GROUPS = [
     ("ssh", _select_e2e("existing_hosts")),
     ("docker", [*_select_e2e("docker*"), "param:cloud=docker"]),
     ("volumes", [*_select_e2e("volume*", "storage"), *_LOOP_DEVICES]),
+    ("openssh", _OPENSSH),
+    ("terminal", ["scenario/test_keyboard.py", "fixture:offered"]),
     ("ansible", ["contract/playbooks/*", "contract/setup/*"]),
     ("packaging", _PACKAGING),
     ("docs", ["docs/*", *_select_e2e("examples", "demo")]),

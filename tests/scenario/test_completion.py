@@ -204,6 +204,7 @@ def offered(request: pytest.FixtureRequest, shells: Shells) -> Mapping[str, list
     return dict(zip(LINES, shells.complete(request.param, list(LINES)), strict=True)) | {"": [request.param]}
 
 
+@pytest.mark.integration
 @pytest.mark.lowest_versions
 @pytest.mark.parametrize("line", LINES)
 def test_shell_offers_expected_completions(offered: Mapping[str, list[str]], line: str) -> None:

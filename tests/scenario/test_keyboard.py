@@ -15,6 +15,8 @@ import pytest
 from tests.support.fork_server import run_cli
 from tests.support.snapshots import Snapshot
 
+pytestmark = pytest.mark.integration
+
 CLOUD = """
 import os
 import threading

@@ -104,6 +104,7 @@ def test_interrupted_run_continues_with_the_groups_that_have_not_passed(checkout
     assert "rerun" not in checkout.summary
 
 
+@pytest.mark.full
 def test_change_invalidates_only_the_groups_that_depend_on_it(checkout):
     checkout.run()
     checkout.write({"docs/other.md": "two"})
@@ -122,6 +123,7 @@ def test_tests_that_have_never_passed_go_first_after_a_change(checkout):
     assert checkout.run() == ["lint", "unit", "contract"]
 
 
+@pytest.mark.full
 def test_only_the_files_that_have_failed_or_changed_run_again(checkout):
     def rerun(**options):
         checkout.run("--group=contract", **options)

@@ -18,7 +18,7 @@ from elasticluster.playbooks.nodelib import poll
 from elasticluster.ssh import copy as copy_module
 from elasticluster.ssh.copy import Copier
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 ODD_NAME = os.fsdecode(b"#-a 'b' \"c\" $(d):[e]*\n\xff")
 

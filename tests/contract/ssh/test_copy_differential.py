@@ -14,7 +14,7 @@ from tests.support.path_spellings import expand_in_bash, generate_tree, spell_ho
 
 from elasticluster.exceptions import ClusterError, UsageError
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 DESTINATIONS = [
     *("", "/.", "/dir", "/dir/", "/link", "/dir/..", "/file", "/file-link"),  # these exist

@@ -13,7 +13,7 @@ from elasticluster._node.run.tree import Entry
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterError, UsageError
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 
 @pytest.fixture

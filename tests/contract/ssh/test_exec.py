@@ -25,7 +25,7 @@ from elasticluster.model import NodeState
 from elasticluster.playbooks.nodelib import poll
 from elasticluster.ssh.hostkeys import write_known_hosts
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 ODD_WORDS = ["a b", "it's", '"$HOME" `id` !x', "back\\\\slash\nnewline", "", "*", "-n", "é"]

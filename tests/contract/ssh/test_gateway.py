@@ -20,6 +20,8 @@ from elasticluster.ssh.hostkeys import fingerprint
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.ssh.runner import Runner
 
+pytestmark = pytest.mark.integration
+
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 
 

@@ -36,7 +36,7 @@ from elasticluster.ssh.errors import (
 from elasticluster.ssh.hostkeys import fingerprint
 from elasticluster.ssh.runner import Runner
 
-pytestmark = pytest.mark.requires("linux")
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 HANG = "echo started; read -r _"  # until the session closes

@@ -17,6 +17,8 @@ from elasticluster.setup.inventory import inventory
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.tunnels import tunnels
 
+pytestmark = pytest.mark.integration
+
 GREETING = """
 - hosts: all
   gather_facts: false
