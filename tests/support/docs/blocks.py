@@ -10,7 +10,7 @@ A comment above each block specifies how it is tested::
 | `tour` | Run against a real Slurm cluster, starting with `tour.md` |
 | `slow tour` | Like `tour`, but only with `--full` |
 | `end of the tour` | Like `tour`, but run after all other pages |
-| `as in the tour` | Each command must be a prefix of a command in `tour.md` |
+| `as in the tour` | Each command must be a prefix of a command in `tour.md`; `slurm` stands for `lab` |
 | `cloud tutorial` | Run on the EC2 test cloud, with `--full` |
 | `job` | Run on a node by the system's end-to-end test, with `run_job_examples` |
 | `file` | Written to the path in the argument, for later blocks on the page |
