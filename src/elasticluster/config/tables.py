@@ -30,7 +30,7 @@ LOGIN_KEYS = (
         "user_key_name",
         "str",
         default="elasticluster-key",
-        help="name in the cloud for your own key pair",
+        help="the name under which your own SSH key is uploaded to the cloud",
         unused=unused_without("user_key_private", "user_key_public"),
     ),
     Key(
@@ -66,7 +66,8 @@ CLUSTER_KEYS = (
         "start_timeout",
         "float",
         default=600.0,
-        help="seconds to wait for boot, and again for SSH; at most 30 on existing hosts",
+        help="seconds to wait for an instance to boot, and then as long again for its SSH server. On "
+        "existing hosts, the wait is at most 30 seconds",
     ),
     Key(
         "start_failure",
@@ -88,7 +89,13 @@ CLUSTER_KEYS = (
 NODE_KEYS = (
     Key("image_id", "str", required=True, help="image to boot"),
     Key("flavor", "str", required=True, help="instance type"),
-    Key("security_group", "str", default="", help="security group, if the cloud has them; created if unset"),
+    Key(
+        "security_group",
+        "str",
+        default="",
+        help="existing security group for the nodes, on clouds that have such groups. If unset, the "
+        "cluster gets its own",
+    ),
     Key("image_user", "str", help="SSH login user; overrides [login/…]"),
     Key("image_userdata", "str", help="boot script; overrides [login/…]"),
 )
@@ -104,10 +111,21 @@ AUTOSCALER_KEYS = (
         "autoscaler",
         "str",
         choices=("manual", "managed"),
-        help="whether `start` runs the autoscaler as a service; `manual` if unset",
+        help="who runs the autoscaler. With `managed`, ElastiCluster runs it as a service. With `manual`, "
+        "the default, you run `elasticluster autoscale` yourself",
     ),
-    Key("autoscaler_identity", "str", help="existing cloud identity for a managed autoscaler"),
-    Key("autoscaler_consent", "bool", help="accept a cloud identity not confined to this cluster"),
+    Key(
+        "autoscaler_identity",
+        "str",
+        help="an existing instance profile, service account or `clouds.yaml` entry for the managed "
+        "autoscaler to use",
+    ),
+    Key(
+        "autoscaler_consent",
+        "bool",
+        help="whether you accept that the managed autoscaler's credential can also delete other clusters' "
+        "servers. OpenStack requires this",
+    ),
 )
 
 
@@ -120,11 +138,16 @@ def _explain_unused_bucket_key(values: Mapping[str, Any]) -> str:
 
 NODE_STORAGE_KEYS = (
     Key("scratch", "str", help="mount point for the instance's local disks, such as /scratch"),
-    Key("buckets", "list", help="buckets to mount, as s3:NAME:/PATH or gs:NAME:/PATH, plus :ro or :public"),
+    Key(
+        "buckets",
+        "list",
+        help="buckets to mount, as s3:NAME:/PATH or gs:NAME:/PATH. Append :ro to mount one read-only, or "
+        ":public if it needs no credentials",
+    ),
     Key(
         "bucket_key_file",
         "path",
-        help="bucket credentials; defaults to the instance's cloud identity",
+        help="file with an access key for the buckets. Without it, nodes use their own cloud identity",
         unused=_explain_unused_bucket_key,
     ),
     Key("bucket_endpoint", "str", help="URL of an S3-compatible store", unused=unused_without("buckets")),
@@ -134,7 +157,9 @@ NODE_STORAGE_KEYS = (
 
 OPEN_PORTS = Key("open_ports", "list", help="ports to open besides SSH, such as 8000-8010 or 5000/udp")
 OPEN_PORTS_FROM = Key(
-    "open_ports_from", "list", help="networks (CIDR) that may reach `open_ports`; defaults to those of SSH"
+    "open_ports_from",
+    "list",
+    help="networks (CIDR) that may reach `open_ports`; by default, the networks that may use SSH",
 )
 
 KIND_KEYS = (

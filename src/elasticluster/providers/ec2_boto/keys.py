@@ -62,7 +62,7 @@ def _explain_unused_price(values: Mapping[str, Any]) -> str:
     return "it applies only to Spot Instances; remove this key, or `spot=no`" if is_unused else ""
 
 
-_SPOT = replace(SPOT_KEY, help=f"{SPOT_KEY.help}; implied by `price`")
+_SPOT = replace(SPOT_KEY, help=f"{SPOT_KEY.help}. If `spot` is unset, `price` turns it on")
 _PRICE = Key(
     "price",
     "float",
@@ -74,7 +74,8 @@ _TIMEOUT = Key(
     "timeout",
     "int",
     minimum=0,
-    help="seconds to wait for capacity; with `spot=yes`, 0 or no value means `start_timeout`",
+    help="seconds to wait if the cloud has no capacity. With `spot=yes`, the wait lasts for "
+    "`start_timeout` if this key is 0 or unset",
 )
 _IMDS = Key(
     "imdsv2",
@@ -128,7 +129,11 @@ CLOUD_KEYS: tuple[Key, ...] = (
 
 NODE_KEYS: tuple[Key, ...] = (
     replace(NETWORK_IDS, help="subnets to spread the instances over", check=_check_subnets),
-    replace(ZONE, help="zone, unless network_ids is set; list several as fallbacks"),
+    replace(
+        ZONE,
+        help="availability zone, if `network_ids` does not choose one. If you list several, the next is "
+        "used when one has no capacity",
+    ),
     Key("boot_disk_size", "int", minimum=1, help="boot disk size, in GB"),
     Key("boot_disk_type", "str", help="boot disk volume type, such as gp3", check=_check_disk_type),
     Key("boot_disk_device", "str", help="boot disk device name, such as /dev/sda1"),
@@ -158,5 +163,8 @@ NODE_KEYS: tuple[Key, ...] = (
         default=None,
         help="overrides the setting in [cloud/NAME]; `no` also disables automatic public addresses",
     ),
-    replace(FLOATING_IP, help="existing Elastic IP address for a kind with a single node; never released"),
+    replace(
+        FLOATING_IP,
+        help="existing Elastic IP address for a kind with a single node. ElastiCluster never releases it",
+    ),
 )

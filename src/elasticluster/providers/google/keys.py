@@ -44,7 +44,8 @@ _TIMEOUT = Key(
     "timeout",
     "int",
     minimum=0,
-    help="seconds to wait for capacity; with `spot=yes`, 0 or no value means `start_timeout`",
+    help="seconds to wait if the cloud has no capacity. With `spot=yes`, the wait lasts for "
+    "`start_timeout` if this key is 0 or unset",
 )
 _ADDRESS = replace(
     REQUEST_FLOATING_IP,
@@ -60,7 +61,11 @@ CLOUD_KEYS: tuple[Key, ...] = (
         place=True,
         environment=("GOOGLE_CLOUD_PROJECT", "CLOUDSDK_CORE_PROJECT"),
     ),
-    Key("gce_client_id", "str", help="OAuth client ID; selects credentials saved by version 1.x, if any"),
+    Key(
+        "gce_client_id",
+        "str",
+        help="OAuth client ID. If version 1.x saved credentials for this client, they are used",
+    ),
     Key("gce_client_secret", "str", help="ignored legacy setting", secret=True, unused=_LEGACY_LOGIN),
     Key(
         "noauth_local_webserver",
@@ -100,7 +105,10 @@ CLOUD_KEYS: tuple[Key, ...] = (
 NODE_KEYS: tuple[Key, ...] = (
     Key("subnetwork", "str", help="subnet name or path; required for custom-mode networks"),
     as_node_key(_ADDRESS),
-    replace(FLOATING_IP, help="reserved external IP address for a kind with a single node; never released"),
+    replace(
+        FLOATING_IP,
+        help="reserved external IP address for a kind with a single node. ElastiCluster never releases it",
+    ),
     Key("boot_disk_size", "int", minimum=10, help="boot disk size in GB; defaults to the image size"),
     Key(
         "boot_disk_type", "str", help="boot disk type, such as pd-balanced; the default depends on the flavor"
