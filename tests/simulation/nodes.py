@@ -1,5 +1,6 @@
 """Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
 
+import contextlib
 import re
 import subprocess
 from collections import defaultdict
@@ -74,7 +75,8 @@ class Nodes:
         patch.setattr(ParamikoProber, "output", self.output)
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
-        patch.setattr(runner, "_run_ansible", reject_playbook)
+        patch.setattr(AnsibleSetupProvider, "stand_by", lambda *_: contextlib.nullcontext())
+        patch.setattr(runner, "start_ansible", reject_playbook)
         patch.setattr(Runner, "presents_pinned_key", lambda *_: False)
         patch.setattr(subprocess.Popen, "__init__", reject_openssh(subprocess.Popen.__init__))
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine, suggest_start
@@ -19,7 +20,7 @@ from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.home_server import find_server
 from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
 from elasticluster.engine.inspection.live import find_dead_nodes, read_live_state
-from elasticluster.engine.interfaces.systems import describe_data
+from elasticluster.engine.interfaces.systems import EarlyStarter, describe_data
 from elasticluster.engine.kinds import check_bounds, get_history, with_history
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.reconcile import reconcile
@@ -86,10 +87,12 @@ def add_nodes(
     if not configured:
         operation.cluster = operation.cluster.with_nodes(*recovered)
     try:
-        bring_up_nodes(operation, options.max_parallel, names)
-        report = (
-            configure(operation, options, names, recovered) if configured else configure(operation, options)
-        )
+        with _prepare_setup(_assume_reachable(cluster.with_nodes(*recovered), names), context, options):
+            bring_up_nodes(operation, options.max_parallel, names)
+            if configured:
+                report = configure(operation, options, names, recovered)
+            else:
+                report = configure(operation, options)
     except ElastiClusterError:
         if operation.accepted and (options.stop_on_failure or not operation.requested):
             _undo_growth(operation, cluster, names)
@@ -97,6 +100,15 @@ def add_nodes(
     if report.verdict is Verdict.NOT_READY and options.stop_on_failure:
         return _undo_growth(operation, cluster, names, report)
     return report
+
+
+def _prepare_setup(
+    expected: ClusterRecord, context: Context, options: StartOptions
+) -> AbstractContextManager[None]:
+    """Let the setup provider start its tool while the instances boot."""
+    if options.configure and isinstance(setup := context.setup, EarlyStarter):
+        return setup.stand_by(expected)
+    return nullcontext()
 
 
 def remove_nodes(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -35,7 +36,7 @@ from elasticluster.setup.members import leave_services, list_stored_data, query_
 from elasticluster.setup.power_off import collect_power_off_rules
 from elasticluster.setup.progress import ProgressEstimator
 from elasticluster.setup.releases import check_releases
-from elasticluster.setup.runner import configure_nodes, inventory_path
+from elasticluster.setup.runner import configure_nodes, inventory_path, stand_by
 from elasticluster.setup.settings import MODES, Settings, custom_playbook
 from elasticluster.setup.status import query_statuses
 
@@ -270,6 +271,10 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def bake(self, job: SetupJob, tell: Listener) -> SetupResult:
         return install_packages(self._settings, job, tell)
+
+    def stand_by(self, cluster: ClusterRecord) -> AbstractContextManager[None]:
+        """Load Ansible in the background, for a setup of `cluster` inside the ``with`` block."""
+        return stand_by(self._settings, cluster)
 
     def setup(self, job: SetupJob, tell: Listener) -> SetupResult:
         if not job.cluster.setup.section:  # a template's warnings are shown when it is read

@@ -10,13 +10,7 @@ from pathlib import Path
 from elasticluster.exceptions import AnsibleError
 
 _PACKAGE = "ansible-core"
-
-_LAUNCHER = (
-    "import sys; del sys.argv[0]; sys.path[:] = sys.argv.pop(1).split(':'); "
-    "import gc; gc.set_threshold(20_000); "  # Ansible creates many objects, but little garbage
-    "import atexit; atexit.register(gc.freeze); "  # skip the final collection
-    "from ansible.cli.playbook import main; main()"
-)
+_LAUNCHER = Path(__file__).with_name("launcher.py")
 
 
 def ansible_home() -> str:
@@ -45,4 +39,4 @@ def ansible_playbook() -> list[str]:
         raise AnsibleError(message, hint=f"Run `{program} -m pip install {_PACKAGE}`.")
     user_paths = {str(Path(path).absolute()) for path in os.environ.get("PYTHONPATH", "").split(":") if path}
     path = sorted(filter(None, sys.path), key=(user_paths - {home}).__contains__)
-    return [program, "-W", "ignore", "-c", _LAUNCHER, "ansible-playbook", ":".join(path)]
+    return [program, "-W", "ignore", "-P", str(_LAUNCHER), "ansible-playbook", ":".join(path)]

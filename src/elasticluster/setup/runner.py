@@ -6,8 +6,8 @@ import contextlib
 import json
 import os
 import shutil
-import subprocess
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -15,12 +15,12 @@ from elasticluster._util.host import get_ansible_environment
 from elasticluster._util.openssh import ENVIRONMENT
 from elasticluster._util.remote import AUTOMATIC_SESSION
 from elasticluster._util.socket_directory import SOCKETS, SocketDirectory
-from elasticluster._util.subprocesses import child, inherit_fd, uninherit_fd
+from elasticluster._util.subprocesses import inherit_fd, uninherit_fd
 from elasticluster.engine.configure import DryRunResult
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
-from elasticluster.model import Json, SetupResult
+from elasticluster.model import ClusterRecord, Json, SetupResult
 from elasticluster.setup.arguments import drop_filters, find_option_problem, has_filters, list_options, split
 from elasticluster.setup.events import PlaybookEvents, explain_exit
 from elasticluster.setup.installed import ansible_playbook
@@ -31,6 +31,7 @@ from elasticluster.setup.inventory import (
     get_nodes_to_notify,
     inventory,
 )
+from elasticluster.setup.process import AnsibleProcess, start_ansible
 from elasticluster.setup.pull.batch import Batch
 from elasticluster.setup.pull.choice import Chooser
 from elasticluster.setup.releases import find_image_problems
@@ -43,8 +44,6 @@ _CALLBACKS = Path(__file__).with_name("callback")
 _PLUGIN_DIRS = ("action_plugins", "strategy_plugins")
 _CALLBACK = "elasticluster_events"
 _MAX_FORKS = 50
-_OUTPUT_LIMIT = 100_000  # trailing characters to keep; long usage text may follow the error
-_STDERR = 2
 _FIXED_SETTINGS = {
     # Connection and privilege escalation.
     "ANSIBLE_TRANSPORT": "ssh",
@@ -103,6 +102,48 @@ class PlaybookRun:
     variables: Mapping[str, Json] = field(default_factory=dict)
     whole: bool = False
     batch: Batch | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Standby:
+    """An Ansible that is waiting for its arguments. It read `variables` when it started."""
+
+    run_dir: Path
+    variables: Mapping[str, str]
+    ansible: AnsibleProcess
+    cleanup: contextlib.ExitStack
+
+
+_standby: ContextVar[_Standby | None] = ContextVar("standby", default=None)
+
+
+@contextlib.contextmanager
+def stand_by(settings: Settings, cluster: ClusterRecord) -> Iterator[None]:
+    """Load Ansible now, for the first playbook that the ``with`` block runs.
+
+    Args:
+        cluster: the cluster as it is expected to be by then. If that is wrong, Ansible may start again.
+    """
+    with contextlib.ExitStack() as stack:
+        if not settings.command:
+            run_dir = stack.enter_context(_create_run_dir())
+            variables = environment(run_dir, settings, cluster)
+            ansible = stack.enter_context(start_ansible(run_dir, ansible_playbook(), variables, standby=True))
+            _standby.set(_Standby(run_dir=run_dir, variables=variables, ansible=ansible, cleanup=stack))
+            stack.callback(_standby.set, None)
+        yield
+
+
+def _find_standby(settings: Settings, job: SetupJob, *, is_ordinary: bool) -> _Standby | None:
+    """Return the Ansible that is standing by if it suits this run, and otherwise end it."""
+    standby = _standby.get()
+    if standby is None:
+        return None
+    is_alive = standby.ansible.process.poll() is None
+    if is_ordinary and is_alive and standby.variables == environment(standby.run_dir, settings, job.cluster):
+        return standby
+    standby.cleanup.close()
+    return None
 
 
 def configure_nodes(settings: Settings, job: SetupJob, emit: Listener) -> SetupResult:
@@ -164,16 +205,27 @@ def play(
     if batch := playbook_run.batch:
         playbook_run = replace(playbook_run, limit=batch.pushed)
     _check_files(command[0], playbook_run.playbooks)
-    with _create_run_dir() as run_dir, tunnels(run_dir, job, playbook_run.limit) as sockets:
+    verbose = job.verbosity > 0 or "--verbose" in options
+    standby = _find_standby(settings, job, is_ordinary=not (batch or verbose or playbook_run.whole))
+    with standby.cleanup if standby else contextlib.ExitStack() as stack:
+        run_dir = standby.run_dir if standby else stack.enter_context(_create_run_dir())
+        sockets = stack.enter_context(tunnels(run_dir, job, playbook_run.limit))
         inventories = _write_inventories(run_dir, settings, job, playbook_run, sockets)
-        command += [
+        arguments = [
             *_build_arguments(settings, job, playbook_run, options),
             *inventories,
             _write_playbook(run_dir, playbook_run),
         ]
-        variables = environment(run_dir, settings, job) | (_ALL_TAGS if playbook_run.whole else {})
-        verbose = job.verbosity > 0 or "--verbose" in options
-        events, status, output = _run_ansible(run_dir, command, variables, emit, batch, verbose=verbose)
+        if standby:
+            ansible = standby.ansible
+            ansible.send_arguments(arguments)
+        else:
+            variables = environment(run_dir, settings, job.cluster) | (
+                _ALL_TAGS if playbook_run.whole else {}
+            )
+            started = start_ansible(run_dir, [*command, *arguments], variables, batch=batch, verbose=verbose)
+            ansible = stack.enter_context(started)
+        events, status, output = ansible.follow(emit, batch)
     if batch and events.playing:
         batch.finish(events, emit)
     _explain_unsupported_images(settings, job, events)
@@ -271,9 +323,9 @@ def _build_arguments(
     ]
 
 
-def environment(run_dir: Path, settings: Settings, job: SetupJob) -> dict[str, str]:
+def environment(run_dir: Path, settings: Settings, cluster: ClusterRecord) -> dict[str, str]:
     """Build Ansible's environment. ``ansible_*`` keys override inherited variables and defaults."""
-    usable = sum(node.usable for node in job.cluster.nodes)
+    usable = sum(node.usable for node in cluster.nodes)
     defaults = {
         "ANSIBLE_FORKS": str(max(5, min(usable, _MAX_FORKS))),
         "ANSIBLE_PIPELINING": "True",
@@ -325,57 +377,3 @@ def _find_config_file(run_dir: Path) -> str:
 
 def _prepend(variables: Mapping[str, str], name: str, value: str, separator: str) -> str:
     return separator.join(selected for selected in (value, variables.get(name, "")) if selected)
-
-
-def _get_cwd(run_dir: Path) -> Path:
-    """Return the working directory for the user's relative paths, or `run_dir` if it was deleted."""
-    try:
-        return Path.cwd()
-    except FileNotFoundError:
-        return run_dir
-
-
-def _run_ansible(
-    run_dir: Path,
-    command: list[str],
-    variables: Mapping[str, str],
-    emit: Listener,
-    batch: Batch | None,
-    *,
-    verbose: bool,
-) -> tuple[PlaybookEvents, int, str]:
-    """Run Ansible and return its events, its exit status and the tail of its stderr."""
-    events = PlaybookEvents()
-    errors = run_dir / "errors"
-    reader, writer = os.pipe()
-    paused, resumer = os.pipe()
-    descriptors = {
-        "ELASTICLUSTER_EVENTS_FD": writer,
-        **({"ELASTICLUSTER_RESUME_FD": paused} if batch else {}),
-    }
-    variables = {**variables, **(batch.environment if batch else {})}
-    with (
-        os.fdopen(paused, "rb"),
-        os.fdopen(resumer, "wb") as pause,
-        os.fdopen(reader, encoding="utf-8") as lines,
-        os.fdopen(writer, "wb") as write_end,
-        errors.open("wb") as output,
-        child(
-            command,
-            cwd=_get_cwd(run_dir),
-            env={**variables, **{name: str(number) for name, number in descriptors.items()}},
-            pass_fds=[*descriptors.values()],
-            stdin=subprocess.DEVNULL,
-            stdout=_STDERR if verbose else subprocess.DEVNULL,
-            stderr=output,
-        ) as ansible,
-    ):
-        write_end.close()  # otherwise the reader never sees EOF
-        for line in lines:
-            if line.endswith("\n"):  # the last line may be truncated if Ansible was killed
-                events.read(line, emit)
-            if batch and events.survivors is not None and not pause.closed:
-                batch.run(events, events.survivors, emit)
-                pause.close()
-        status = ansible.wait()
-    return events, status, errors.read_text(encoding="utf-8", errors="replace")[-_OUTPUT_LIMIT:]

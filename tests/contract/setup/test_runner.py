@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import os
+import signal
 import stat
 import tempfile
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+import psutil
 import pytest
 from tests.support.setup.local_settings import LOCAL, own
 
@@ -16,7 +18,7 @@ from elasticluster.engine.events import Event, TaskDone, TaskStarted, TaskStatus
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import AnsibleError
 from elasticluster.model import NodeState, SetupResult
-from elasticluster.setup.runner import configure_nodes, environment
+from elasticluster.setup.runner import configure_nodes, environment, stand_by
 from elasticluster.setup.settings import Settings
 
 pytestmark = pytest.mark.integration
@@ -338,7 +340,7 @@ def test_setup_section_overrides_environment_and_defaults(
     monkeypatch.setenv("ANSIBLE_TIMEOUT", "7")
     monkeypatch.setenv("ANSIBLE_CALLBACKS_ENABLED", "timer")
     settings = replace(settings, ansible={"ansible_timeout": "9"})
-    found = environment(Path("/run"), settings, job)
+    found = environment(Path("/run"), settings, job.cluster)
     assert found["ANSIBLE_TIMEOUT"] == "9"
     assert found["ANSIBLE_FORKS"] == "3"
     assert found["ANSIBLE_PIPELINING"] == "True"
@@ -352,15 +354,15 @@ def test_setup_section_overrides_environment_and_defaults(
 def test_environment_cannot_disable_host_key_checking(
     job: SetupJob, settings: Settings, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
-    without = environment(Path("/run"), settings, job)
+    without = environment(Path("/run"), settings, job.cluster)
     monkeypatch.setenv(f"ANSIBLE_{name}", "-o StrictHostKeyChecking=no")
-    changed = environment(Path("/run"), settings, job).items() ^ without.items()
+    changed = environment(Path("/run"), settings, job.cluster).items() ^ without.items()
     assert changed == set()
 
 
 def test_setup_section_overrides_ssh_arguments(job: SetupJob, settings: Settings) -> None:
     settings = replace(settings, ansible={"ansible_ssh_args": "-o Ciphers=aes128-ctr"})
-    assert environment(Path("/run"), settings, job)["ANSIBLE_SSH_ARGS"] == "-o Ciphers=aes128-ctr"
+    assert environment(Path("/run"), settings, job.cluster)["ANSIBLE_SSH_ARGS"] == "-o Ciphers=aes128-ctr"
 
 
 def test_custom_playbook_finds_bundled_and_user_action_plugins(
@@ -374,3 +376,44 @@ def test_custom_playbook_finds_bundled_and_user_action_plugins(
     (tmp_path / "site.yml").write_text(f"- {{hosts: frontend001, gather_facts: false, tasks: {tasks}}}")
     result = configure_nodes(own(tmp_path / "site.yml"), job, lambda _event: None)
     assert (result.failures, result.changed) == ({}, {"frontend001": 1})
+
+
+REPORTS_PROCESS = """
+- name: "{{ lookup('ansible.builtin.pipe', 'echo $PPID >' ~ playbook_dir ~ '/pid') }}"
+  hosts: all
+  gather_facts: false
+  tasks: [{ansible.builtin.debug: {msg: "{{ elasticluster.name }}"}}]
+"""
+
+
+def find_standby() -> int:
+    (process,) = (child for child in psutil.Process().children() if "--stand-by" in child.cmdline())
+    return process.pid
+
+
+@pytest.mark.parametrize("event", ["nothing", "killed", "environment changed"])
+def test_standby_runs_the_playbook_unless_it_no_longer_suits(
+    job: SetupJob, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, event: str
+) -> None:
+    (tmp_path / "own.yml").write_text(REPORTS_PROCESS)
+    settings = own(tmp_path / "own.yml")
+    with stand_by(settings, job.cluster):
+        standby = find_standby()
+        if event == "killed":
+            os.kill(standby, signal.SIGKILL)
+            psutil.Process(standby).wait(60)
+        elif event == "environment changed":
+            monkeypatch.setenv("ANSIBLE_TIMEOUT", "11")
+        result = configure_nodes(settings, job, ignore)
+        assert not psutil.pid_exists(standby)
+    assert (result.error, result.failures) == ("", {})
+    assert (int((tmp_path / "pid").read_text()) == standby) is (event == "nothing")
+
+
+def test_unused_standby_leaves_no_process_or_directory(job: SetupJob, tmp_path: Path) -> None:
+    with stand_by(own(tmp_path / "own.yml"), job.cluster):
+        standby = psutil.Process(find_standby())
+        run_dir = Path(standby.environ()["ANSIBLE_LOCAL_TEMP"]).parent
+        assert run_dir.is_dir()
+    assert not standby.is_running()
+    assert not run_dir.exists()

@@ -81,7 +81,7 @@ class _Setup(AnsibleSetupProvider):
             with tempfile.TemporaryDirectory(dir=installer.RUNTIME) as directory:
                 result = subprocess.run(
                     [*ansible_playbook(), "--syntax-check", "--inventory=node,", *options, *playbooks],
-                    env=environment(Path(directory), self._settings, job),
+                    env=environment(Path(directory), self._settings, job.cluster),
                     stdin=subprocess.DEVNULL,
                     capture_output=True,
                     errors="replace",

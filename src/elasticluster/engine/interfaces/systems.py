@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
+from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
-from typing import TypeAlias
+from typing import Protocol, TypeAlias, runtime_checkable
 
 from elasticluster._util.remote import RemoteCommand
+from elasticluster.model import ClusterRecord
 
 Ask: TypeAlias = Callable[[str, RemoteCommand | str], str]
 """A function ``(node_name, command)`` that runs a command on a node and returns its stdout.
@@ -94,6 +96,13 @@ class StoredData:
     description: str
     nodes: tuple[str, ...]
     movable: bool = False
+
+
+@runtime_checkable
+class EarlyStarter(Protocol):
+    """A setup provider that can start its tool before the nodes are reachable."""
+
+    def stand_by(self, cluster: ClusterRecord) -> AbstractContextManager[None]: ...
 
 
 def describe_data(found: Collection[StoredData], name: str) -> str:

@@ -31,6 +31,8 @@ _NO_ADDRESS_FAILURE = Failure(
 PROBE_INTERVAL = 1.0
 """Seconds between rounds of SSH attempts."""
 
+_INTERVAL_PER_CONTAINER = 0.1  # seconds; a container boots in less than one round of a cloud instance
+
 
 class InstancePoller:
     """Polls the state of a cluster's instances, with one API call for all of them.
@@ -193,6 +195,8 @@ class _ConnectionAttempts:
         self._last_poll = operation.context.clock.now()
         self._host_keys = HostKeys(operation)
         self.interval = min(PROBE_INTERVAL, operation.context.polling_interval)
+        if operation.context.provider.shares_kernel:
+            self.interval = min(self.interval, _INTERVAL_PER_CONTAINER * len(names))
 
     def finish(self, timeout: float) -> None:
         blocked = [name for name, failure in self._failures.items() if failure.layer is Layer.GATEWAY]
