@@ -23,6 +23,7 @@ _RELEASED_OPTIONS = {
     "pause": "yes dry-run",
     "resume": "no-setup max-concurrent-requests on-failure require-check",
     "run": "attach",
+    "cp": "exclude",
     "ssh": "node",
     "sftp": "node",
     "open": "node port no-browser",
@@ -39,7 +40,7 @@ _RELEASED_OPTIONS = {
 }
 """Long options that take precedence, by command. Do not list a new option here."""
 
-RESERVED_COMMANDS = _RELEASED_OPTIONS.keys() - {"elasticluster", "run"}  # `run` came after plugins
+RESERVED_COMMANDS = _RELEASED_OPTIONS.keys() - {"elasticluster", "run", "cp"}  # these came after plugins
 """Names that plugins cannot use. Newer built-in commands yield to a plugin that already has their name."""
 
 

@@ -33,10 +33,18 @@ class CopyFiles(Command):
             metavar="PATTERN",
             help="Do not copy files that match this .gitignore pattern; can be repeated.",
         )
+        user = parser.add_mutually_exclusive_group()
+        user.add_argument(
+            "--each-guest",
+            action="store_true",
+            help="Copy into each guest's home, keeping their changes, or from each home into DEST/GUEST.",
+        )
+        user.add_argument("--sudo", action="store_true", help="Read or write the node's files as root.")
 
     def execute(self) -> int:
         from elasticluster.cli.progress import print_event
-        from elasticluster.cluster._copy import copy_files
+        from elasticluster.cluster._copy import copy_files, copy_files_as_root
+        from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
         from elasticluster.cluster._handle import Handle
 
         if self.params.output == "-":
@@ -47,8 +55,14 @@ class CopyFiles(Command):
         cluster.listener = partial(print_event, self.params.verbose)
         *sources, destination = (path for _, path in locations)
         upload = bool(locations[-1][0])
-        copied = copy_files(
-            Handle.of(cluster), sources, destination, host=host, upload=upload, exclude=self.params.exclude
+        handle, exclude = Handle.of(cluster), self.params.exclude
+        if self.params.each_guest:
+            copy = upload_to_guests if upload else download_from_guests
+            with handle.runner:
+                copy(handle, sources, destination, host=host, exclude=exclude)
+            return 0
+        copied = (copy_files_as_root if self.params.sudo else copy_files)(
+            handle, sources, destination, host=host, upload=upload, exclude=exclude
         )
         # The shell hides whether the source was a pattern, but a new name seldom drops the extension.
         if PurePath(sources[0]).suffix and not PurePath(destination).suffix:

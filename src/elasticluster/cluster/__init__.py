@@ -18,6 +18,7 @@
 from elasticluster.cluster._access import JobResult
 from elasticluster.cluster._autoscaler import Autoscaler, ScalingStatus
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._guest_copy import GuestCopy
 from elasticluster.cluster._handout import Credentials, Handout
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
@@ -29,6 +30,7 @@ __all__ = [
     "Cluster",
     "ClusterKeptWarning",
     "Credentials",
+    "GuestCopy",
     "Handout",
     "JobResult",
     "Node",

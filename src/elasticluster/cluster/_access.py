@@ -15,7 +15,8 @@ from typing import Any, TypeAlias
 from elasticluster._util.hints import use_options
 from elasticluster.cluster._arguments import parse_command, parse_timeout
 from elasticluster.cluster._cleanup import find_linked_results
-from elasticluster.cluster._copy import copy_files, list_paths
+from elasticluster.cluster._copy import copy_files, copy_files_as_root, list_paths
+from elasticluster.cluster._guest_copy import GuestCopy, download_from_guests, upload_to_guests
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._progress import Progress
 from elasticluster.cluster._reach import use_node
@@ -105,9 +106,12 @@ def upload(
     *,
     exclude: str | Sequence[str],
     node: str | None,
+    sudo: bool = False,
 ) -> None:
     sources = [*map(_expand_user, list_paths(source))]
-    copy = partial(copy_files, handle, sources, destination, upload=True, exclude=exclude)
+    copy = partial(
+        copy_files_as_root if sudo else copy_files, handle, sources, destination, upload=True, exclude=exclude
+    )
     copied = use_node(handle, node, lambda host: copy(host=host))
     if _is_list(source):
         copied.warn_if_renamed(handle.listener)
@@ -120,10 +124,18 @@ def download(
     *,
     exclude: str | Sequence[str],
     node: str | None,
+    sudo: bool = False,
 ) -> None:
     sources = list_paths(source)
     handle.block.note_download(node, sources, complete=False)
-    copy = partial(copy_files, handle, sources, _expand_user(destination), upload=False, exclude=exclude)
+    copy = partial(
+        copy_files_as_root if sudo else copy_files,
+        handle,
+        sources,
+        _expand_user(destination),
+        upload=False,
+        exclude=exclude,
+    )
 
     def fetch(host: SshTarget) -> bool:
         copied = copy(host=host)
@@ -135,6 +147,27 @@ def download(
 
     if use_node(handle, node, fetch):
         handle.block.note_download(node, sources, complete=True)
+
+
+def hand_out(
+    handle: Handle, source: StrPath | Sequence[StrPath], destination: StrPath, exclude: str | Sequence[str]
+) -> GuestCopy:
+    sources = [*map(_expand_user, list_paths(source))]
+    copy = partial(upload_to_guests, handle, sources, destination, exclude=exclude)
+    return use_node(handle, None, lambda host: copy(host=host))
+
+
+def collect(
+    handle: Handle, source: StrPath | Sequence[StrPath], destination: StrPath, exclude: str | Sequence[str]
+) -> GuestCopy:
+    sources = list_paths(source)
+    labels = [f"/home/*/{path}" for path in sources]  # the login user's files of that name are others
+    handle.block.note_download(None, labels, complete=False)
+    copy = partial(download_from_guests, handle, sources, _expand_user(destination), exclude=exclude)
+    result = use_node(handle, None, lambda host: copy(host=host))
+    if result.is_exact:
+        handle.block.note_download(None, labels, complete=True)
+    return result
 
 
 def _check_other_nodes(handle: Handle, sender: str, targets: Sequence[str]) -> None:

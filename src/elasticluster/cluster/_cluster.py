@@ -29,6 +29,7 @@ from elasticluster.cluster._arguments import (
     resolve_key_paths,
 )
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._guest_copy import GuestCopy
 from elasticluster.cluster._handle import DEFAULT_INTERVAL, Handle, Wait
 from elasticluster.cluster._handout import Handout, fetch_handout
 from elasticluster.cluster._history.losses import log_status_losses
@@ -809,6 +810,7 @@ class Cluster(DictAccessMixin):
         *,
         exclude: str | Sequence[str] = (),
         node: str | None = None,
+        sudo: bool = False,
     ) -> None:
         """Copy files and directories to the cluster, replacing files of the same name.
 
@@ -819,11 +821,12 @@ class Cluster(DictAccessMixin):
                 is always a directory.
             exclude: patterns in ``.gitignore`` syntax for the files to skip.
             node: a node's name or kind; the frontend by default.
+            sudo: access the node's files as root, who then owns the uploaded files.
 
         Raises:
             ElastiClusterError: the copy failed. Repeating it resumes it.
         """
-        _access.upload(self._handle, source, destination, exclude=exclude, node=node)
+        _access.upload(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
 
     def download(
         self,
@@ -832,13 +835,42 @@ class Cluster(DictAccessMixin):
         *,
         exclude: str | Sequence[str] = (),
         node: str | None = None,
+        sudo: bool = False,
     ) -> None:
         """Copy files and directories from the cluster; the reverse of :meth:`upload`.
 
         After a failure, or a warning that the copy may be incomplete, the end of a ``with`` block does not
         destroy the cluster, unless the same source has been downloaded since.
         """
-        _access.download(self._handle, source, destination, exclude=exclude, node=node)
+        _access.download(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
+
+    def upload_to_guests(
+        self,
+        source: StrPath | Sequence[StrPath],
+        destination: StrPath = "",
+        *,
+        exclude: str | Sequence[str] = (),
+    ) -> GuestCopy:
+        """Give each guest their own copy, as ``cp --each-guest`` does. Their changes are never overwritten.
+
+        Raises:
+            ElastiClusterError: there are no guests, or the copy failed for some. The others were served.
+        """
+        return _access.hand_out(self._handle, source, destination, exclude)
+
+    def download_from_guests(
+        self,
+        source: StrPath | Sequence[StrPath],
+        destination: StrPath = ".",
+        *,
+        exclude: str | Sequence[str] = (),
+    ) -> GuestCopy:
+        """Copy each guest's files into ``destination/GUEST``, as ``cp --each-guest`` does.
+
+        Raises:
+            ElastiClusterError: no guest has such files, or the copy failed for some guests.
+        """
+        return _access.collect(self._handle, source, destination, exclude)
 
     def run(
         self,

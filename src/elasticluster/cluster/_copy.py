@@ -5,13 +5,16 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 from elasticluster.cluster._handle import Handle
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 from elasticluster.naming import printable
+
+if TYPE_CHECKING:
+    from elasticluster.ssh.copy import Copier
 
 _Path: TypeAlias = str | os.PathLike[str]
 
@@ -65,15 +68,43 @@ def copy_files(
     """
     from elasticluster.ssh.copy import Copier
 
+    return _copy(Copier(handle.runner, host, handle.listener, upload=upload), sources, destination, exclude)
+
+
+def copy_files_as_root(
+    handle: Handle,
+    sources: _Path | Sequence[_Path],
+    destination: _Path,
+    *,
+    host: SshTarget,
+    upload: bool,
+    exclude: str | Sequence[str] = (),
+) -> Copied:
+    """Like :func:`copy_files`, but root reads or writes the node's files."""
+    from elasticluster.ssh.copy import Copier
+
+    copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root")
+    return _copy(copier, sources, destination, exclude)
+
+
+def _copy(
+    copier: Copier, sources: _Path | Sequence[_Path], destination: _Path, exclude: str | Sequence[str]
+) -> Copied:
+    paths, target = check_paths(sources, destination, upload=copier.is_upload)
+    is_exact = copier.copy(paths, target, exclude)
+    renamed = (paths[0], target) if copier.new_name else None
+    return Copied(is_exact=is_exact, renamed=renamed, dangling=copier.dangling)
+
+
+def check_paths(
+    sources: _Path | Sequence[_Path], destination: _Path, *, upload: bool
+) -> tuple[list[str], str]:
     paths, target = list_paths(sources), os.fspath(destination)
     if not paths or "" in (paths if upload else [target]) or "\0" in "".join([*paths, target]):
         raise UsageError(
             f"Cannot copy {paths!r} to {target!r}; expected at least one source, and valid paths."
         )
-    copier = Copier(handle.runner, host, handle.listener, upload=upload)
-    is_exact = copier.copy(paths, target, [exclude] if isinstance(exclude, str) else exclude)
-    renamed = (paths[0], target) if copier.new_name else None
-    return Copied(is_exact=is_exact, renamed=renamed, dangling=copier.dangling)
+    return paths, target
 
 
 def list_paths(paths: _Path | Sequence[_Path]) -> list[str]:

@@ -138,6 +138,7 @@ def _describe_accounts(variables: Mapping[str, Json], former_users: Collection[s
     if guests:
         lists["guest accounts, not removed afterwards"] = ["those in common_guests"]
         lists["home directory, made private"] = ["the login user's"]
+        lists["directory for the guests, not removed afterwards"] = ["/home/class-files"]
     if caps_memory != "none":
         files.append("/etc/systemd/system/user-*.slice.d/elasticluster.conf")
         lists["memory limit"] = ["all users except root and the login user"]

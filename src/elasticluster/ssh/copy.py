@@ -64,6 +64,8 @@ class _Listed(TypedDict):
     listing: list[tuple[str, CheckedEntry]]
     omissions: Omissions
     single: bool
+    missing: NotRequired[list[str]]
+    is_untouched: NotRequired[bool]
 
 
 _REPLIES: Mapping[str, Json] = {
@@ -78,21 +80,27 @@ _REPLIES: Mapping[str, Json] = {
 class Copier(Transfer):
     """Makes one copy to a node, or from it. Relative paths on the node start in its home.
 
+    With `user`, the node's end runs as root or as a guest, through ``sudo``, and rsync is not used.
+
     Attributes:
         dangling: after the copy, the missing targets of its broken links.
         new_name: after the copy, the file that the destination named, if it was not taken for a directory.
     """
 
-    def __init__(self, runner: Runner, target: SshTarget, listener: Listener, *, upload: bool) -> None:
+    def __init__(
+        self, runner: Runner, target: SshTarget, listener: Listener, *, upload: bool, user: str = ""
+    ) -> None:
         super().__init__(target.name, listener, upload=upload)
         self.dangling: list[str] = []
-        self.new_name = ""
-        self._runner, self._target = runner, target
-        self._has_rsync = self._rsync_skipped_files = False
+        self.new_name, self.is_upload = "", upload
+        self._session: Session | None = None
+        self._runner, self._target, self._user = runner, target, user
+        self._has_rsync = self._rsync_skipped_files = self._is_cancelled = False
 
-    def copy(self, sources: Sequence[str], target: str, exclude: Sequence[str] = ()) -> bool:
+    def copy(self, sources: Sequence[str], target: str, exclude: str | Sequence[str] = ()) -> bool:
         """Copy the sources. Return False, after a warning, if the copy may lack something that exists."""
-        self._sources, self._rules, self._ignore_files = sources, compile_patterns(exclude), IgnoreFiles()
+        self._rules = compile_patterns([exclude] if isinstance(exclude, str) else exclude)
+        self._sources, self._ignore_files = sources, IgnoreFiles()
         with self._translate_errors():
             if self._upload:
                 check_local_sources(sources)
@@ -105,16 +113,24 @@ class Copier(Transfer):
         self.dangling = [*omissions.dangling.values()]
         unsearched = dict.fromkeys(omissions.inaccessible, "files behind it may be missing")
         if failures := {**omissions.unreadable, **unsearched, **failed}:
+            may_use_root = not (self._upload or self._user)
             raise _create_error(
                 f"The copy is incomplete. Cannot read {format_failures(failures)}",
                 self._get_exit_code(),
-                "The other files were copied. Fix or exclude these, and repeat the copy.",
+                "The other files were copied. Fix or exclude these, and repeat the copy."
+                + " To read other users' files, add `--sudo`." * may_use_root,
             )
         if not (self._has_transferred or changing):
             has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
             text = "All files are up to date." if has_files else "There are no files to copy."
             self._listener(Notice(text))
         return not changing
+
+    def cancel(self) -> None:
+        """Make a copy that is running in another thread fail."""
+        self._is_cancelled = True
+        if session := self._session:
+            session.close()
 
     def _list(self, *, missing_ok: bool) -> Listing:
         if self._upload:
@@ -128,7 +144,7 @@ class Copier(Transfer):
         reply = self._request("list", args)
         entries = {entry: base for base, entry in reply["listing"]}
         self._validate([*entries])
-        return Listing(entries, reply["omissions"], reply["single"])
+        return Listing(entries, reply["omissions"], reply["single"], reply.get("missing", ()))
 
     def _copy(self, pending: Mapping[Entry, str], listing: Listing) -> dict[str, str]:
         return self._copy_entries(_add_aliases(pending, listing))
@@ -220,21 +236,27 @@ class Copier(Transfer):
     def _request(
         self, verb: str, args: Json, *, write: Stream | None = None, read: Stream | None = None
     ) -> Json:
+        if self._is_cancelled:
+            raise ClusterError("The copy was cancelled.")
         hashed = sum(size for _, size in args["files"]) if verb == "hash" else 0
         silence = _SILENCE + hashed // _SLOWEST_HASHING
         node, request = self._target.name, _REQUEST.format(verb)
         script = ["/bin/sh", "-c", 'exec "$@" "$(umask)"', "sh", *build_script_argv(Path(copier.__file__))]
-        command = RemoteCommand(script, active=True)
+        command = RemoteCommand(script, root=bool(self._user), active=True)
+        message = json.dumps([verb, args, self._user, self._target.user]).encode()
         with self._runner.open(self._target, command, silence=silence, limit=None) as session:
+            self._session = session
             try:
-                line = _converse(session, json.dumps([verb, args]).encode(), write, read)
+                line = _converse(session, message, write, read)
                 status = session.wait()
             except RemoteError as error:
-                message = f"The copy was interrupted on {node}: {error.reason}"
-                raise _create_error(message, _SSH_FAILED, _RESUME) from error
+                problem = f"The copy was interrupted on {node}: {error.reason}"
+                raise _create_error(problem, _SSH_FAILED, _RESUME) from error
+            finally:
+                self._session = None
             reason = _format_errors(session.stderr) or f"exit status {status}"
         common = decode_reply(_Reply, line or b"{}", node=node, request=request, limit=_MAX_REPLY)
-        if common.get("rsync"):
+        if common.get("rsync") and not self._user:
             self._has_rsync = copier.has_rsync()
         if status or not line:
             hint = "Copying needs Python 3 on the node, which `setup` installs." * (status == _NOT_FOUND)

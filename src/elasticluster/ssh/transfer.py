@@ -5,7 +5,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import IO, NamedTuple, TypeAlias, TypedDict
+from typing import IO, NamedTuple, NotRequired, TypeAlias, TypedDict
 
 from elasticluster._node.run import copier
 from elasticluster._node.run.copier import Target
@@ -26,6 +26,8 @@ _SLOW_COMPARISON = 10**8  # bytes
 class Prepared(TypedDict):
     targets: list[Target]
     links: dict[str, str]
+    kept: NotRequired[list[str]]
+    has_news: NotRequired[bool]
 
 
 class Hashed(TypedDict):
@@ -34,6 +36,7 @@ class Hashed(TypedDict):
 
 class Received(TypedDict):
     skipped: dict[str, Line]
+    kept: NotRequired[list[str]]
 
 
 class File(NamedTuple):

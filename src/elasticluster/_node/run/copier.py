@@ -4,15 +4,19 @@ The sender lists the sources. The receiver creates their directories and links, 
 has of each file. Both hash those bytes. The missing contents then travel through rsync, or to `receive`.
 
 As a script, this serves one request on a node. The request and the reply are one line of JSON each, and
-either may be followed by file contents.
+either may be followed by file contents. If the request names a user, the script is started as root, and
+becomes that user before it touches a file.
 """
 
 from __future__ import annotations
 
+import contextlib
 import errno
+import functools
 import hashlib
 import json
 import os
+import pwd
 import re
 import shutil
 import stat
@@ -20,19 +24,30 @@ import subprocess
 import sys
 import tempfile
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
+from elasticluster._node.run.received import Receipts
 from elasticluster._node.run.selection import Rule, Selection
 from elasticluster._node.run.sources import list_sources
 from elasticluster._node.run.spelling import Expander, SpellingError
-from elasticluster._node.run.tree import Entry, SkippedError, hash_files, receive_chunks, send_files
+from elasticluster._node.run.tree import (
+    Entry,
+    SkippedError,
+    hash_files,
+    is_within,
+    receive_chunks,
+    send_files,
+)
 
 REPLY = b"elasticluster-reply "
 VARIABLES = ("HOME", "USER", "LOGNAME")
 """The variables that a node expands. The login shell's startup files, which set the others, are not read."""
 
+ROOT = "root"
+
+_CLASS_FILES = Path("/home/class-files")  # created by roles/common/files/class_files.py
 _PARTIAL = ".elasticluster-partial-"
 _NANOSECONDS = 10**9
 _SHARED = stat.S_ISGID | stat.S_IWGRP
@@ -62,9 +77,15 @@ def has_rsync() -> bool:
 
 
 def prepare(
-    destination: str, entries: Sequence[Entry], *, single: bool
+    destination: str,
+    entries: Sequence[Entry],
+    *,
+    single: bool,
+    select: Callable[[Path, Sequence[Entry]], dict[int, Entry]] = lambda _, entries: dict(enumerate(entries)),
 ) -> tuple[list[Target], dict[str, str]]:
     """Create the directories and links. For a `single` file, `destination` may be its new name.
+
+    `select` takes the destination and the entries, and returns those to copy, by position.
 
     Returns:
         the files' targets, and the links that files or directories replace, with their targets.
@@ -82,8 +103,9 @@ def prepare(
     root.mkdir(parents=True, exist_ok=True)
     root = root.resolve()
     _reject_aliases(root, entries)
-    links = _create_tree(root, entries)
-    files = {index: entry for index, entry in enumerate(entries) if stat.S_ISREG(entry.mode)}
+    selected = select(root, entries)
+    links = _create_tree(root, [*selected.values()])
+    files = {index: entry for index, entry in selected.items() if stat.S_ISREG(entry.mode)}
     targets = [_find_target(index, root / entry.path, entry) for index, entry in files.items()]
     _delete_outdated_parts([_get_partial_path(root / entry.path, entry) for entry in files.values()])
     return targets, links
@@ -149,8 +171,11 @@ def _create_tree(root: Path, entries: Sequence[Entry]) -> dict[str, str]:
 def _choose_mode(path: Path, entry: Entry) -> int:
     """Return the mode to create `path` with, which the umask or a default ACL then restricts.
 
-    In a group's directory, the group may write whatever it may read, so private files stay private.
+    In a group's directory, the group may write whatever it may read, so private files stay private. The
+    class's directory is there to be read, so nothing in it is private.
     """
+    if is_within(path, _CLASS_FILES):
+        return 0o755 if entry.mode & stat.S_IXUSR else 0o644
     is_shared = entry.mode & stat.S_IRGRP and path.parent.stat().st_mode & _SHARED == _SHARED
     return entry.mode & 0o777 | (stat.S_IWGRP if is_shared and entry.mode & stat.S_IWUSR else 0)
 
@@ -195,7 +220,9 @@ def _delete_outdated_parts(current: Sequence[Path]) -> None:
                 path.unlink()
 
 
-def receive(files: Sequence[tuple[Target, Entry]], stream: IO[bytes]) -> dict[str, str]:
+def receive(
+    files: Sequence[tuple[Target, Entry]], stream: IO[bytes], receipts: Receipts | None = None
+) -> dict[str, str]:
     """Read the files, and return why the sender skipped any, by their entries' paths."""
     skipped = {}
     for target, entry in files:
@@ -206,13 +233,18 @@ def receive(files: Sequence[tuple[Target, Entry]], stream: IO[bytes]) -> dict[st
             except SkippedError as error:
                 skipped[entry.path] = str(error)
                 partial.unlink()
+            else:
+                if receipts:
+                    receipts.replace(Path(target.path), partial)
+                else:
+                    partial.replace(target.path)
         except OSError as error:
             raise OSError(error.errno, error.strerror, target.path) from error
     return skipped
 
 
 def _receive_file(partial: Path, target: Target, entry: Entry, stream: IO[bytes]) -> None:
-    """Write to `partial`, which replaces the target only when it is complete."""
+    """Write to `partial`, which is to replace the target only when it is complete."""
     path = Path(target.path)
     if not target.offset:  # it may hold other contents
         partial.unlink(missing_ok=True)
@@ -222,10 +254,13 @@ def _receive_file(partial: Path, target: Target, entry: Entry, stream: IO[bytes]
         receive_chunks(stream, file, entry.size - target.offset)
         file.truncate()
     if path.is_file() and not path.is_symlink():  # a private file stays private
-        mode = path.stat().st_mode & 0o666
+        old = path.stat()
+        if os.geteuid() == 0:  # its owner must not lose access
+            with contextlib.suppress(PermissionError):  # over NFS
+                os.chown(partial, old.st_uid, old.st_gid, follow_symlinks=False)
+        mode = old.st_mode & 0o666
         partial.chmod(mode | (mode & 0o444) >> 2 if entry.mode & 0o111 else mode)
     os.utime(partial, ns=(entry.mtime, entry.mtime))
-    partial.replace(path)
 
 
 def describe_error(error: OSError) -> str:
@@ -236,33 +271,79 @@ def _reply(**fields: Any) -> None:
     sys.stdout.buffer.write(REPLY + json.dumps(fields).encode() + b"\n")
 
 
-def _serve(verb: str, args: Any) -> None:
-    expander = Expander({name: os.environ.get(name, "") for name in VARIABLES})
-    if verb == "list":
-        selection = Selection([Rule(*rule) for rule in args["rules"]])
-        entries, omissions, single = list_sources(
-            args["sources"], selection, expander, missing_ok=args["missing_ok"]
-        )
-        listing = [(base, entry) for entry, base in entries.items()]
-        _reply(listing=listing, omissions=omissions, single=single, rsync=has_rsync())
-    elif verb == "prepare":
-        destination = expander.expand_destination(args["destination"])
-        targets, links = prepare(destination, [*map(Entry._make, args["entries"])], single=args["single"])
+def _switch_user(user: str, login: str) -> None:
+    """Give up root's privileges for those of `user`. Root keeps the login user's home and variables."""
+    try:
+        account = pwd.getpwnam(login if user == ROOT else user)
+    except KeyError:
+        sys.exit("The account does not exist; run `setup` to create it")
+    os.environ.update(HOME=account.pw_dir, USER=account.pw_name, LOGNAME=account.pw_name)
+    if user != ROOT:
+        os.initgroups(user, account.pw_gid)
+        os.setgid(account.pw_gid)
+        os.setuid(account.pw_uid)
+
+
+def _list(args: Any, expander: Expander, user: str, receipts: Receipts | None) -> None:
+    # Whoever made a link does not choose what else is copied, nor what root reads.
+    reach = {"": [Path("/")], ROOT: []}.get(user, [Path.cwd()])
+    selection = Selection([Rule(*rule) for rule in args["rules"]], reach=reach)
+    found = list_sources(args["sources"], selection, expander, missing_ok=args["missing_ok"])
+    listing = [(base, entry) for entry, base in found.entries.items()]
+    _reply(
+        listing=listing,
+        omissions=found.omissions,
+        single=found.single,
+        missing=found.missing,
+        is_untouched=bool(receipts and receipts.are_untouched(listing)),
+        rsync=has_rsync(),
+    )
+
+
+def _prepare(args: Any, expander: Expander, receipts: Receipts | None) -> None:
+    destination = expander.expand_destination(args["destination"])
+    run = functools.partial(prepare, destination, [*map(Entry._make, args["entries"])], single=args["single"])
+    if receipts:
+        targets, links = run(select=functools.partial(receipts.select, digests=args["digests"]))
+        receipts.save()
+        _reply(targets=targets, links=links, kept=receipts.kept, has_news=receipts.has_news)
+    else:
+        targets, links = run()
         _reply(targets=targets, links=links, rsync=has_rsync())
+
+
+def _receive(args: Any, receipts: Receipts | None) -> None:
+    files = [(Target(*target), Entry(*entry)) for target, entry in args["files"]]
+    try:
+        skipped = receive(files, sys.stdin.buffer, receipts)
+    finally:
+        if receipts:
+            receipts.save()
+    _reply(skipped=skipped, kept=receipts.kept if receipts else [])
+
+
+def _serve(verb: str, args: Any, user: str = "", login: str = "") -> None:
+    if user:
+        _switch_user(user, login)
+    os.chdir(Path.home())
+    expander = Expander({name: os.environ.get(name, "") for name in VARIABLES})
+    receipts = None if user in ("", ROOT) else Receipts(Path.home())
+    if verb == "list":
+        _list(args, expander, user, receipts)
+    elif verb == "prepare":
+        _prepare(args, expander, receipts)
     elif verb == "hash":
         _reply(digests=hash_files(args["files"]))
     elif verb == "send":
         _reply()
         send_files(args["ranges"], sys.stdout.buffer)
     else:
-        files = [(Target(*target), Entry(*entry)) for target, entry in args["files"]]
-        _reply(skipped=receive(files, sys.stdin.buffer))
+        _receive(args, receipts)
 
 
 if __name__ == "__main__":
     os.umask(int(sys.argv[1], 8))
     try:
-        os.chdir(Path.home())
         _serve(*json.loads(sys.stdin.buffer.readline()))
     except EOFError:
         sys.exit("The data ended early")

@@ -62,11 +62,18 @@ def _is_bookkeeping(path: Path) -> bool:
 class Selection:
     """Lists trees without the excluded files.
 
-    `is_ignored` takes a tree's root and a path in it, and decides if none of the `rules` matches.
+    `is_ignored` takes a tree's root and a path in it, and decides if none of the `rules` matches. A link that
+    leaves its tree is replaced by its target if that is in one of the directories in `reach`.
     """
 
-    def __init__(self, rules: Sequence[Rule], is_ignored: Callable[[Path, Path], bool] | None = None) -> None:
-        self._rules, self._is_ignored = rules, is_ignored
+    def __init__(
+        self,
+        rules: Sequence[Rule],
+        is_ignored: Callable[[Path, Path], bool] | None = None,
+        *,
+        reach: Sequence[Path] = (Path("/"),),
+    ) -> None:
+        self._rules, self._is_ignored, self._reach = rules, is_ignored, reach
         patterns = [*dict.fromkeys(rule.pattern for rule in rules)]
         self.omissions = Omissions(patterns, [], [], [], [], [], [], {}, {})
 
@@ -91,7 +98,7 @@ class Selection:
         real_root = root.resolve()
         tree = walk(
             root,
-            follow=lambda link: not is_within(link.real, real_root),
+            follow=lambda link: not is_within(link.real, real_root) and is_within(link.real, *self._reach),
             skip=lambda name: self.excludes(prefix / name, root / name, root),
             on_error=lambda name, error: self.record_error(root / name, str(prefix / name), error),
         )

@@ -22,11 +22,13 @@ class Listing(NamedTuple):
     Attributes:
         entries: parents first, each with the directory that its path is relative to.
         single: whether one file was named, so that the destination may be its new name.
+        missing: the sources that do not exist, if that is allowed.
     """
 
     entries: dict[Entry, str]
     omissions: Omissions
     single: bool
+    missing: Sequence[str] = ()
 
     @classmethod
     def of(cls, entries: dict[Entry, str]) -> Listing:
@@ -39,21 +41,23 @@ def list_sources(
     """Expand and list the sources. Problems below them, or with a wildcard's match, become omissions."""
     is_alone = len(sources) == 1 and not expander.is_pattern(sources[0])
     paths = dict(item for source in sources for item in _expand(source, selection, expander))
-    trees = []
+    trees, missing = [], []
     for path, is_match in paths.items():
         try:
             trees.append(_list_source(path, selection, is_alone=is_alone, is_match=is_match))
         except OSError as error:
             if is_match:
                 selection.record_error(Path(error.filename or path), Path(path).name, error)
-            elif not (missing_ok and has_vanished(error)):
+            elif missing_ok and has_vanished(error):
+                missing.append(path)
+            else:
                 raise
     omissions = selection.omissions
     omissions.inaccessible.extend(path or "." for path in expander.unsearched)
     omissions.shadowed.extend(
         path for source in sources for path in expander.find_shadowed(source) if path not in paths
     )
-    return Listing(merge(trees), omissions, is_alone and all(Path(path).is_file() for path in paths))
+    return Listing(merge(trees), omissions, is_alone and all(Path(path).is_file() for path in paths), missing)
 
 
 def _expand(source: str, selection: Selection, expander: Expander) -> Iterator[tuple[str, bool]]:

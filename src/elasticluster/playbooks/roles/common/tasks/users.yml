@@ -71,6 +71,13 @@
   elasticluster_accounts: *common_accounts
   when: not common_creates_homes
 
+- name: Give the guests a directory that they can only read
+  elasticluster_script:
+    name: class_files.py
+    args: ["{{ elasticluster.nodes[inventory_hostname].image_user }}", "{{ common_assigned.guests.current | list }}"]
+    json: true
+  when: common_creates_homes and common_is_new and common_assigned.guests.current | default({}) | length > 0
+
 - name: Limit the users' memory
   ansible.builtin.include_tasks: user-memory.yml
   when: common_is_new

@@ -1,0 +1,158 @@
+"""Copies as guests and as root, through a real OpenSSH server.
+
+The node's end runs in a mount namespace, in which ``/home`` and ``/etc/passwd`` are the test's own.
+"""
+
+import json
+import os
+import shlex
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from tests.support.copying import create, list_files
+
+from elasticluster._util.remote import build_script_argv
+from elasticluster.cluster import _guest_copy
+from elasticluster.cluster._copy import copy_files, copy_files_as_root
+from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
+from elasticluster.engine.events import Notice, Warned
+from elasticluster.exceptions import ClusterError, UsageError
+from elasticluster.ssh import copy
+from elasticluster.ssh.runner import Runner
+
+pytestmark = [pytest.mark.integration, pytest.mark.requires("linux", "root")]
+
+UIDS = {"ada": 20001, "alan": 20002, "emmy": 20003, "gone": 20004}
+
+
+class Course:
+    """A node with guests, whose homes are in the directory ``home``."""
+
+    def __init__(self, server, runner):
+        self.events, self.host = [], server.pinned()
+        record = SimpleNamespace(uuid="ours", pending_edits=())
+        self.handle = SimpleNamespace(runner=runner, listener=self.events.append, record=record, name="lab")
+
+    def enroll(self, *names, cluster="ours"):
+        guests = {"current": {name: UIDS[name] for name in names}, "former": {"gone": UIDS["gone"]}}
+        Path("accounts.json").write_text(json.dumps({"cluster": cluster, "guests": guests}))
+
+    def hand_out(self, source, destination=""):
+        self.events.clear()
+        return upload_to_guests(self.handle, source, destination, host=self.host)
+
+    def collect(self, source):
+        self.events.clear()
+        return download_from_guests(self.handle, source, "work", host=self.host)
+
+    def read(self, kind):
+        return [event.text for event in self.events if isinstance(event, kind)]
+
+
+@pytest.fixture
+def course(server, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    lines = ["root:x:0:0::/home/teacher:/bin/sh\n"]
+    Path("home/teacher").mkdir(parents=True)
+    for name, uid in UIDS.items():
+        Path("home", name).mkdir(0o700)
+        os.chown(f"home/{name}", uid, uid)
+        lines.append(f"{name}:x:{uid}:{uid}::/home/{name}:/bin/sh\n")
+    Path("passwd").write_text("".join(lines))
+    mounts = f"cd {shlex.quote(str(tmp_path))} && mount --bind passwd /etc/passwd && mount --bind home /home"
+    prefix = ["unshare", "--mount", "sh", "-c", f'{mounts} && exec "$@"', "sh"]
+    monkeypatch.setattr(copy, "build_script_argv", lambda path: [*prefix, *build_script_argv(path)])
+    monkeypatch.setattr(_guest_copy, "_ACCOUNTS", str(tmp_path / "accounts.json"))
+    create("week1/task", "week1/data.csv")
+    with Runner() as runner:
+        course = Course(server, runner)
+        course.enroll("ada", "alan")
+        yield course
+
+
+def test_week_with_a_correction_a_late_student_and_a_missing_submission(course):
+    assert course.hand_out("week1").copied == ("ada", "alan")
+    assert {(path.stat().st_uid, path.stat().st_gid) for path in Path("home/ada").rglob("*")} == {
+        (20001, 20001)
+    }
+    assert not list_files("home/gone")
+
+    Path("home/alan/week1/task").write_text("answer")
+    Path("week1/task").write_text("corrected")
+    course.enroll("ada", "alan", "emmy")
+    result = course.hand_out("week1")
+    assert (result.copied, result.skipped, result.kept) == (
+        ("ada", "emmy"),
+        ("alan",),
+        {"alan": ("week1/task",)},
+    )
+    assert "Got nothing new (1 of 3): alan" in course.read(Notice)
+    assert course.read(Warned) == ["Kept their own week1/task, and did not get yours (1 of 3): alan"]
+    assert Path("home/ada/week1/task").read_text() == "corrected"
+
+    Path("home/ada/week1").rename("home/ada/Week 1")
+    result = course.collect("week1")
+    assert (result.copied, result.skipped, result.untouched) == (("alan", "emmy"), ("ada",), ("emmy",))
+    assert "Had nothing to collect (1 of 3): ada" in course.read(Warned)
+    assert sorted(path.name for path in Path("work").iterdir()) == ["alan", "emmy"]
+    assert Path("work/alan/week1/task").read_text() == "answer"
+
+    result = course.collect(["[Ww]eek*1/task", "week1/data.csv"])
+    assert (result.skipped, result.missing) == ((), {"ada": ("week1/data.csv",)})
+
+
+def test_single_file_goes_into_a_directory_that_a_guest_lacks(course):
+    course.hand_out("week1/task", "week2")
+    course.hand_out("week1/data.csv", "week2/new.csv")
+    assert list_files("home/ada/week2") == {"task", "new.csv"}
+
+
+def test_links_give_no_access_to_anything_outside_the_home(course):
+    course.hand_out("week1")
+    create("home/teacher/public", "home/ada/notes")
+    links = {"copied": "../../alan/week1/task", "public": "/home/teacher/public", "absent": "/absent"}
+    for name, target in {**links, "notes": "../notes", "same": "task", "up": ".."}.items():
+        Path("home/ada/week1", name).symlink_to(target)
+    assert course.collect("week1").copied == ("ada", "alan")
+    assert {path.name for path in Path("work/ada/week1").iterdir()} == {"task", "data.csv", "notes", "same"}
+    assert any(text.startswith("ada: ") and "copied, public" in text for text in course.read(Warned))
+
+    Path("home/ada/week2").symlink_to("/home/teacher")
+    with pytest.raises(ClusterError, match=r"1 of 2 guests.\nada: .*Permission denied"):
+        course.hand_out("week1/", "week2")
+    assert list_files("home/teacher") == {"public"}
+    assert list_files("home/alan/week2") == {"task", "data.csv"}
+
+
+def test_path_that_no_guest_has_and_a_cluster_without_guests_are_errors(course):
+    with pytest.raises(ClusterError, match="No guest has any files in typo"):
+        course.collect("typo")
+    assert not Path("work").exists()
+    course.enroll("ada", cluster="an earlier one")
+    with pytest.raises(UsageError, match="no guests"):
+        course.hand_out("week1")
+    Path("accounts.json").unlink()
+    with pytest.raises(UsageError, match="no guests"):
+        course.hand_out("week1")
+
+
+def test_private_file_is_readable_in_the_directory_for_the_class(course):
+    Path("week1").chmod(0o700)
+    Path("week1/task").chmod(0o600)
+    copy_files(course.handle, "week1", "/home/class-files/", host=course.host, upload=True)
+    assert Path("home/class-files/week1").stat().st_mode & 0o777 == 0o755
+    assert Path("home/class-files/week1/task").stat().st_mode & 0o777 == 0o644
+
+
+def test_root_follows_no_link_out_of_the_source_and_keeps_the_owner_of_a_replaced_file(course):
+    course.hand_out("week1")
+    Path("home/ada/accounts").symlink_to("/etc/passwd")
+    copy_files_as_root(course.handle, "/home", "backup", host=course.host, upload=False)
+    assert Path("backup/home/ada/week1/task").read_text() == "week1/task"
+    assert Path("backup/home/ada/accounts").is_symlink()
+
+    Path("week1/task").write_text("restored")
+    copy_files_as_root(course.handle, "week1", "/home/ada", host=course.host, upload=True)
+    assert Path("home/ada/week1/task").read_text() == "restored"
+    assert Path("home/ada/week1/task").stat().st_uid == UIDS["ada"]

@@ -1,0 +1,88 @@
+"""Which files a guest is given, and which of their own they keep."""
+
+import io
+from pathlib import Path
+
+import pytest
+
+from elasticluster._node.run import copier
+from elasticluster._node.run.received import Receipts
+from elasticluster._node.run.selection import Selection
+from elasticluster._node.run.tree import send_files
+from elasticluster.ssh.guest_copy import hash_source
+
+
+@pytest.fixture(autouse=True)
+def assignment(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("teacher/week1").mkdir(parents=True)
+    Path("teacher/week1/task").write_text("question")
+    hand_out()
+
+
+def hand_out(during_transfer=lambda: None):
+    """Return the paths that the guest kept."""
+    entries, receipts = Selection([]).scan(Path("teacher")), Receipts(Path("home"))
+    digests = [hash_source("teacher", entry) for entry in entries]
+    targets, _ = copier.prepare(
+        "home", entries, single=False, select=lambda root, found: receipts.select(root, found, digests)
+    )
+    files, stream = [(target, entries[target.position]) for target in targets], io.BytesIO()
+    send_files([(f"teacher/{entry.path}", 0, entry.size) for _, entry in files], stream)
+    during_transfer()
+    copier.receive(
+        [(target._replace(offset=0), entry) for target, entry in files],
+        io.BytesIO(stream.getvalue()),
+        receipts,
+    )
+    receipts.save()
+    return receipts.kept
+
+
+def test_untouched_file_gets_each_correction():
+    for text in ("second", "third"):
+        Path("teacher/week1/task").write_text(text)
+        assert hand_out() == []
+        assert Path("home/week1/task").read_text() == text
+
+
+def test_edited_file_is_kept_and_reported_only_if_it_misses_a_correction():
+    Path("home/week1/task").write_text("answer")
+    assert hand_out() == []
+    Path("teacher/week1/task").write_text("corrected")
+    assert hand_out() == hand_out() == ["week1/task"]
+    assert Path("home/week1/task").read_text() == "answer"
+
+
+def test_file_that_is_saved_during_the_transfer_is_kept():
+    Path("teacher/week1/task").write_text("corrected")
+    assert hand_out(lambda: Path("home/week1/task").write_text("answer")) == ["week1/task"]
+    assert [path.read_text() for path in Path("home/week1").iterdir()] == ["answer"]
+
+
+@pytest.mark.parametrize("damage", ["", "[1]", "null", '{"a": 1}'])
+def test_damaged_receipts_lose_no_work(damage):
+    Path("home/.local/state/elasticluster/received.json").write_text(damage)
+    Path("home/week1/task").write_text("answer")
+    assert hand_out() == ["week1/task"]
+    assert Path("home/week1/task").read_text() == "answer"
+
+
+def test_own_files_links_and_directories_of_the_same_name_are_kept():
+    Path("teacher/week2").mkdir()
+    for name in ("week2/task", "directory", "link"):
+        Path("teacher", name).write_text("question")
+    Path("teacher/latest").symlink_to("week1")
+    Path("home/directory").mkdir()
+    Path("home/link").symlink_to("week1/task")
+    for name in ("week2", "latest"):
+        Path("home", name).write_text("notes")
+    assert hand_out() == ["directory", "latest", "link", "week2"]
+    assert Path("home/week2").read_text() == Path("home/latest").read_text() == "notes"
+    assert Path("home/link").is_symlink()
+
+
+def test_deleted_file_is_handed_out_again():
+    Path("home/week1/task").unlink()
+    assert hand_out() == []
+    assert Path("home/week1/task").read_text() == "question"
