@@ -334,7 +334,7 @@ def test_setup_user_without_root_is_rejected_during_bootstrap(plain: Any, login:
     configure(plain, "plain", login=f"{plain.login}\n{login}", setup=SHIPPED)
     refused = plain.run("setup", "plain")
     assert refused.returncode == 4
-    task = re.escape(read_task_name("bootstrap", "elasticluster_script"))
+    task = re.escape(read_task_name("bootstrap", "elasticluster_steps"))
     assert re.search(rf"frontend001: setup: .*{task}.*{pattern}", refused.stdout)
 
 

@@ -31,26 +31,28 @@ def read_last_change(patterns: Iterable[str]) -> float:
 
 
 def wait_for_change(
-    since: float, timeout: float, quiet: float, patterns: Sequence[str], sleep: Callable[[], object]
+    since: float, timeout: float, quiet: float, patterns: Sequence[str], sleep: Callable[[float], object]
 ) -> bool:
     """Wait for the end of a burst of changes after `since`, and return whether there was one."""
     deadline, changed = time.monotonic() + timeout, False
     while time.monotonic() < deadline:
         last = read_last_change(patterns)
+        pause = POLL_SECONDS
         if last > since:
-            if time.time() - last >= quiet:
+            pause = min(pause, last + quiet - time.time())
+            if pause <= 0:
                 return True
             if not changed:
                 deadline, changed = time.monotonic() + MAX_BURST_SECONDS, True
-        sleep()
+        sleep(pause)
     return changed
 
 
-def sleep_while_connected() -> None:
-    """Sleep briefly, and exit if the SSH connection has closed. Without a terminal, there is no SIGHUP."""
+def sleep_while_connected(seconds: float) -> None:
+    """Sleep, and exit if the SSH connection has closed. Without a terminal, there is no SIGHUP."""
     poller = select.poll()
     poller.register(sys.stdout, 0)  # errors and hangups are always reported
-    if poller.poll(POLL_SECONDS * 1000):
+    if poller.poll(seconds * 1000):
         sys.exit()
 
 

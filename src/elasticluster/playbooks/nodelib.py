@@ -11,7 +11,6 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
@@ -101,6 +100,8 @@ def describe_lost(job: LostJob, requeue: str, cancel: str) -> str:
 
 def map_parallel(function: Callable[[str], T], names: Iterable[str], limit: int = 50) -> dict[str, T]:
     """Return ``{name: function(name)}``, using up to `limit` threads."""
+    from concurrent.futures import ThreadPoolExecutor  # slow, and most scripts do not need it
+
     with ThreadPoolExecutor(limit) as pool:
         return dict(pool.map(lambda name: (name, function(name)), names))
 

@@ -131,12 +131,14 @@ class FakeSystemd:
         self.state = {"ActiveState": "inactive", "UnitFileState": "enabled", "NeedDaemonReload": "no"}
         self.started = {"ActiveState": "active", "Result": "success", "Type": "simple"}
         self.exit_code, self.written, self.output = 0, {}, ""
+        self.calls = []
 
     def run_command(self, *command):
+        self.calls.append(" ".join(command))
         exit_code, stdout = 0, ""
         if command[:2] == ("systemctl", "show"):
             stdout = "".join(f"{name}={value}\n" for name, value in self.state.items())
-        elif command[:2] == ("systemctl", "restart"):
+        elif command[:2] in (("systemctl", "start"), ("systemctl", "restart")):
             exit_code, self.state = self.exit_code, self.state | self.started
             for file, text in self.written.items():
                 file.write_text((file.read_text() if file.exists() else "") + text)
@@ -157,6 +159,28 @@ class FakeSystemd:
 @pytest.fixture
 def systemd(monkeypatch):
     return FakeSystemd(monkeypatch)
+
+
+@pytest.mark.parametrize(
+    ("is_drop_in_loaded", "exit_code", "calls"),
+    [
+        (True, 0, ["start daemon", "enable --quiet daemon"]),
+        (True, 1, ["start daemon", "enable --quiet daemon"]),
+        (False, 0, ["enable --quiet --no-reload daemon", "daemon-reload", "restart daemon"]),
+    ],
+)
+def test_new_service_starts_before_the_reload_unless_systemd_lacks_a_file(
+    systemd, tmp_path, is_drop_in_loaded, exit_code, calls
+):
+    drop_in = tmp_path / "daemon.service.d/own.conf"
+    drop_in.parent.mkdir()
+    drop_in.touch()
+    systemd.module.__globals__["_UNITS"], systemd.exit_code = tmp_path, exit_code
+    systemd.state |= {"Id": "daemon.service", "UnitFileState": "disabled", "FragmentPath": "/lib/unit"}
+    systemd.state["DropInPaths"] = str(drop_in) if is_drop_in_loaded else ""
+    assert systemd.start().get("failed", False) == bool(exit_code)
+    changes = [call for call in systemd.calls if call.startswith("systemctl") and " show " not in call]
+    assert changes == [f"systemctl {call}" for call in calls]
 
 
 def test_unresponsive_service_is_reported_with_its_own_new_errors(systemd, tmp_path):

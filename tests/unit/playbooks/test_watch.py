@@ -19,7 +19,7 @@ def wait(tmp_path, monkeypatch):
         clock.monotonic = clock.time
         monkeypatch.setattr(watch, "time", clock)
 
-        def sleep():
+        def sleep(_seconds):
             clock.ticks += 1
             if clock.ticks in writes:
                 (tmp_path / "log.1").touch()

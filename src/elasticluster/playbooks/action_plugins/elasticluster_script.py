@@ -7,12 +7,13 @@ import json
 import runpy
 import time
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 from ansible.errors import AnsibleConnectionFailure  # type: ignore[import-untyped]
 from ansible.plugins.action import ActionBase  # type: ignore[import-untyped]
 
 REMOTE = runpy.run_path(str(Path(__file__).resolve().parents[2] / "_util/remote.py"))
+_STREAMS = ("stdout", "stderr")
 _PADDING = " " * 4096  # half of a socket's buffer on macOS
 
 
@@ -23,34 +24,44 @@ class ActionModule(ActionBase):  # type: ignore[misc]
     """
 
     _supports_check_mode = False
+    argument_spec: ClassVar[dict[str, Any]] = {
+        "name": {},
+        "cmd": {},
+        "args": {"type": "list", "default": []},
+        "stdin": {"default": ""},
+        "json": {"type": "bool", "default": False},
+    }
 
     def run(self, tmp: None = None, task_vars: Any = None) -> Any:
         super().run(tmp, task_vars)
-        options: dict[str, Any] = {
-            "name": {},
-            "cmd": {},
-            "args": {"type": "list", "default": []},
-            "stdin": {"default": ""},
-        }
-        options["json"] = {"type": "bool", "default": False}
         either = [["name", "cmd"]]
-        _, task = self.validate_argument_spec(options, mutually_exclusive=either, required_one_of=either)
+        _, task = self.validate_argument_spec(
+            self.argument_spec, mutually_exclusive=either, required_one_of=either
+        )
+        return self._build_result(self._run_argv(self._build_argv(task), task["stdin"]), is_json=task["json"])
+
+    def _build_argv(self, task: dict[str, Any]) -> Any:
         args = [str(word) for item in task["args"] for word in (item if isinstance(item, list) else [item])]
         if task["name"]:
-            argv = REMOTE["build_script_argv"](Path(self._find_needle("files", task["name"])), args)
-        else:
-            argv = REMOTE["isolate"](["/bin/sh", "-c", task["cmd"], "sh", *args])
+            return REMOTE["build_script_argv"](Path(self._find_needle("files", task["name"])), args)
+        return REMOTE["isolate"](["/bin/sh", "-c", task["cmd"], "sh", *args])
+
+    def _run_argv(self, argv: list[str], text: str) -> dict[str, Any]:
+        """Run a command with `text` as its input, and return its exit status and its own output."""
         command, stdin = REMOTE["encode_command"](argv), None
-        if task["stdin"] or self._connection.is_pipelining_enabled():
+        if text or self._connection.is_pipelining_enabled():
             # Without input, Ansible allocates a terminal, which merges stderr into stdout.
-            command, stdin = REMOTE["mark_stderr"](f"read -r _; {command}"), f"\n{task['stdin']}".encode()
-        result = self._execute(command, stdin)
-        result["finished_at"] = time.time()
-        for stream in ("stdout", "stderr"):
-            result[stream] = REMOTE["extract_output"](result[stream]).rstrip("\n")
-            result[f"{stream}_lines"] = result[stream].splitlines()
+            command, stdin = REMOTE["mark_stderr"](f"read -r _; {command}"), f"\n{text}".encode()
+        raw = self._execute(command, stdin)
+        return {"rc": raw["rc"], **{name: REMOTE["extract_output"](raw[name]) for name in _STREAMS}}
+
+    def _build_result(self, raw: dict[str, Any], *, is_json: bool) -> dict[str, Any]:
+        result = {"rc": raw["rc"], "finished_at": time.time()}
+        for name in _STREAMS:
+            result[name] = raw[name].rstrip("\n")
+            result[f"{name}_lines"] = result[name].splitlines()
         failure = {"failed": True, "msg": "non-zero return code"} if result["rc"] else {}
-        reported = json.loads(result["stdout"]) if task["json"] and not failure else {}
+        reported = json.loads(result["stdout"]) if is_json and not failure else {}
         return {**result, **failure, "changed": True, **reported}
 
     def _execute(self, command: str, stdin: bytes | None) -> Any:

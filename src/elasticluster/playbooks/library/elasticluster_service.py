@@ -39,8 +39,9 @@ from typing import Any, NoReturn
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 _PROPERTIES = "Id,Type,ActiveState,SubState,Result,UnitFileState,NeedDaemonReload"
-_PROPERTIES += ",ActiveEnterTimestamp,StateChangeTimestamp"
+_PROPERTIES += ",ActiveEnterTimestamp,StateChangeTimestamp,FragmentPath,DropInPaths"
 _ENVIRONMENT = {"SYSTEMCTL_SKIP_SYSV": "1"}  # enabling SysV scripts is slow and unnecessary
+_UNITS = Path("/etc/systemd/system")
 _STARTUP_SECONDS = 120
 _MAX_ERRORS = 5  # Slurm follows the cause with three or four errors about its consequences
 _MAX_OTHER_LINES = 3  # quoted if no line looks like an error
@@ -181,10 +182,33 @@ def must_defer_restart(service: Service, params: dict[str, Any]) -> bool:
     return outdated and has_running_jobs(params["jobs_url"], params["jobs_key"])
 
 
+def is_freshly_loaded(state: dict[str, str]) -> bool:
+    """Return whether a disabled service has not started yet, and systemd has loaded its current files."""
+    if not state.get("FragmentPath") or state["NeedDaemonReload"] == "yes":
+        return False
+    own = [*_UNITS.glob(state["Id"]), *_UNITS.glob(f"{state['Id']}.d/*.conf")]
+    loaded = {state["FragmentPath"], *state["DropInPaths"].split()}
+    is_new = (state["UnitFileState"], state["ActiveState"]) == ("disabled", "inactive")
+    return is_new and loaded.issuperset(map(str, own))
+
+
+def start_then_enable(services: list[Service]) -> None:
+    """Start the services first, so that a new worker's job need not wait for systemd's slow reload."""
+    try:
+        for service in services:
+            if run_command("systemctl", "start", service.name).returncode:
+                service.fail("failed to start")
+    finally:
+        run_command("systemctl", "enable", "--quiet", *(service.name for service in services))
+
+
 def run(services: list[tuple[Service, list[str], str]], *, check_mode: bool) -> bool:
     """Enable the services, then start, restart or reload each in turn. Return whether anything changed."""
     states = {service.name: service.state() for service, _, _ in services}
     disabled = [name for name, state in states.items() if state["UnitFileState"] in ("", "disabled")]
+    if not check_mode and all(map(is_freshly_loaded, states.values())):
+        start_then_enable([service for service, _, _ in services])
+        return True
     changed, reloaded = bool(disabled), False
     if disabled and not check_mode:
         run_command("systemctl", "enable", "--quiet", "--no-reload", *disabled)

@@ -48,6 +48,7 @@ trust_certificates "${10-}"
 command -v python3 >/dev/null || missing="$missing python3"
 command -v sudo >/dev/null || missing="$missing sudo"
 if [ "$family" = debian ]; then
+  command -v ssh >/dev/null || missing="$missing openssh-client"
   [ -d /usr/lib/python3/dist-packages/apt ] || missing="$missing python3-apt"
   # An image's package lists may be empty or old, yet look new: cloud-init renames them for the regional mirror.
   if [ ! -e /run/elasticluster-lists-expired ] || ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1; then
@@ -55,6 +56,7 @@ if [ "$family" = debian ]; then
     touch /run/elasticluster-lists-expired
   fi
 else
+  command -v ssh >/dev/null || missing="$missing openssh-clients"
   epel="epel-release"
   # The RHEL repositories do not include epel-release.
   [ "$ID" != rhel ] || epel=${epel_mirror:-https://dl.fedoraproject.org/pub/epel}/epel-release-latest-${VERSION_ID%%.*}.noarch.rpm

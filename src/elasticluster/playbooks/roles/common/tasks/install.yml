@@ -12,7 +12,7 @@
   ansible.builtin.import_tasks: packages.yml
   vars:
     common_install: >-
-      {{ common_packages + [common_software.ssh]
+      {{ common_packages
          + ([common_software.ip] if common_firewall | bool and common_needs_subnet else [])
          + (["nftables"] if common_firewall | bool and common_ports else [])
          + ([common_software.resolver] if common_has_resolver and common_is_resolver else [])

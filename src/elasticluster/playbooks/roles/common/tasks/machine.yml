@@ -19,27 +19,29 @@
       elasticluster_warnings: "{{ {inventory_hostname: common_system.warning} }}"
   when: common_system.warning != ""
 
-- name: Disable IPC cleanup at logout and automatic service restarts # both would disrupt running jobs
-  elasticluster_files:
-    files:
-      - path: /etc/systemd/logind.conf.d/elasticluster.conf
-        content: |
-          # Written by ElastiCluster: do not edit here.
-          [Login]
-          RemoveIPC=no
-      - path: /etc/needrestart/conf.d/elasticluster.conf
-        content: |
-          # Written by ElastiCluster: do not edit here.
-          $nrconf{restart} = 'l'; # list outdated services, but do not restart them
+- name: Override the image's defaults
+  elasticluster_steps:
+    steps:
+      - name: Disable IPC cleanup at logout and automatic service restarts # both would disrupt running jobs
+        elasticluster_files:
+          files:
+            - path: /etc/systemd/logind.conf.d/elasticluster.conf
+              content: |
+                # Written by ElastiCluster: do not edit here.
+                [Login]
+                RemoveIPC=no
+            - path: /etc/needrestart/conf.d/elasticluster.conf
+              content: |
+                # Written by ElastiCluster: do not edit here.
+                $nrconf{restart} = 'l'; # list outdated services, but do not restart them
 
-- name: Apply the systemd-logind configuration
-  elasticluster_service:
-    name: systemd-logind
-    files: [/etc/systemd/logind.conf.d/elasticluster.conf]
+      - name: Apply the systemd-logind configuration
+        elasticluster_service:
+          name: systemd-logind
+          files: [/etc/systemd/logind.conf.d/elasticluster.conf]
 
-- name: Allow cluster traffic in firewalld and ufw
-  elasticluster_script:
-    name: firewall.sh
-    args: ["{{ common_addresses }}"]
-  register: common_firewalld
-  changed_when: "'changed' in common_firewalld.stdout_lines"
+      - name: Allow cluster traffic in firewalld and ufw
+        elasticluster_script:
+          name: firewall.sh
+          args: ["{{ common_addresses }}"]
+        changed_when: "'changed' in result.stdout_lines"

@@ -5,6 +5,7 @@
   ansible.builtin.import_tasks: install.yml
   vars:
     common_banner: "{{ lookup('ansible.builtin.template', 'banner.sh.j2') if common_is_new else '' }}"
+    common_joins: "{{ common_is_new }}" # an image gets no keys
 
 - name: Set up the firewall # before any service listens
   ansible.builtin.include_tasks: firewall.yml
@@ -13,9 +14,6 @@
 - name: Upgrade packages and reboot if requested
   ansible.builtin.include_tasks: upgrade.yml
   when: common_is_new and (common_upgrade_packages | bool or common_reboot | bool)
-
-- name: Configure SSH
-  ansible.builtin.import_tasks: trust.yml
 
 - name: Set up names, file systems and users
   ansible.builtin.include_tasks: shared.yml

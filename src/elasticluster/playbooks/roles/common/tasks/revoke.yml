@@ -22,6 +22,3 @@
     groups: "{{ common_groups }}"
     admins: "{{ common_admins }}"
     absent_nodes: "{{ common_absent_nodes }}"
-
-- name: Remove former SSH keys
-  ansible.builtin.import_tasks: trust.yml

@@ -2,7 +2,6 @@
 common_software: "{{ common_software_by_family[common_system.family] }}"
 common_software_by_family:
   debian:
-    ssh: openssh-client
     resolver: dnsmasq-base # includes no service unit
     nfs_server: nfs-kernel-server
     nfs_client: nfs-common
@@ -13,7 +12,6 @@ common_software_by_family:
     ip: iproute2
     xz: xz-utils
   redhat:
-    ssh: openssh-clients
     resolver: dnsmasq # the packaged service is not started
     nfs_server: nfs-utils
     nfs_client: nfs-utils

@@ -1,8 +1,15 @@
 ---
 - name: Start munge
-  elasticluster_service:
-    name: munge
-    files: [/etc/munge/munge.key]
+  elasticluster_steps:
+    steps:
+      - name: Install the MUNGE key
+        elasticluster_files:
+          files: ["{{ slurm_munge_file }}"]
+
+      - name: Start munge with that key
+        elasticluster_service:
+          name: munge
+          files: [/etc/munge/munge.key]
 
 - name: Configure Slurm
   ansible.builtin.include_tasks: configure.yml

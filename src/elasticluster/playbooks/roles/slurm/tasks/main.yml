@@ -51,21 +51,6 @@
     slurm_version_problem: "{{ slurm_node.version | slurm_version_problem(hostvars[slurm_master].slurm_node.version | default(none)) }}"
   when: slurm_version_problem != "" or slurm_has_lost_controller
 
-- name: Install the MUNGE key and the slurmd systemd override
-  elasticluster_files:
-    files: "{{ slurm_node_files + (slurm_worker_files if slurm_is_worker else []) }}"
-  vars:
-    slurm_node_files:
-      - path: /etc/munge/munge.key
-        content: "{{ slurm_munge_key }}"
-        owner: munge
-        group: munge
-        mode: "0400"
-    slurm_worker_files:
-      - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf
-        content: "{{ lookup('ansible.builtin.template', 'slurmd.service.j2') }}"
-  when: not slurm_is_current
-
 - name: Link libpmix.so for Slurm versions before 23.11
   ansible.builtin.file:
     src: libpmix.so.2
@@ -87,12 +72,23 @@
   when: slurm_has_lost_controller
 
 - name: Start slurmd
-  elasticluster_service:
-    name: slurmd
-    requires: {munge: [/etc/munge/munge.key]}
-    files: [/etc/systemd/system/slurmd.service.d/elasticluster.conf, /etc/munge/munge.key]
-    log: /var/log/slurm/slurmd.log
-    watch: 1 # before 23.11, its unit reports success even if it exits at once
+  elasticluster_steps:
+    steps:
+      - name: Install the MUNGE key and the slurmd systemd override
+        elasticluster_files:
+          files:
+            - "{{ slurm_munge_file }}"
+            - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf
+              content: "{{ lookup('ansible.builtin.template', 'slurmd.service.j2') }}"
+        when: not slurm_is_current
+
+      - name: Start munge and slurmd
+        elasticluster_service:
+          name: slurmd
+          requires: {munge: [/etc/munge/munge.key]}
+          files: [/etc/systemd/system/slurmd.service.d/elasticluster.conf, /etc/munge/munge.key]
+          log: /var/log/slurm/slurmd.log
+          watch: 1 # before 23.11, its unit reports success even if it exits at once
   when: slurm_is_worker
 
 - name: Resume Slurm workers and requeue dead and lost jobs

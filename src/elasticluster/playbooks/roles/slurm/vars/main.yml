@@ -24,6 +24,7 @@ slurm_by_family:
     spool: /var/spool/slurm/d
     database_conf: /etc/my.cnf.d/slurmdbd.cnf
 slurm_uid: 64030 # matches the Debian package
+slurm_munge_file: {path: /etc/munge/munge.key, content: "{{ slurm_munge_key }}", owner: munge, group: munge, mode: "0400"}
 
 slurm_is_controller: "{{ 'slurm_master' in group_names }}"
 slurm_is_worker: "{{ 'slurm_worker' in group_names }}"
