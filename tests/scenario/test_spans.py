@@ -96,6 +96,41 @@ def test_upper_bound_allows_for_a_flavor_change_before_the_last_start(lab):
     assert lab.total == ("at most", lab.billed)
 
 
+@pytest.mark.parametrize(("first", "second"), [("small", "large"), ("large", "small")])
+@pytest.mark.parametrize("reports", ["nothing", "starts", "starts and stops"])
+@pytest.mark.parametrize("events", ["change start", "change start stop", "start stop change"])
+def test_upper_bound_allows_for_either_flavor_in_a_run_that_no_command_saw(
+    lab, first, second, reports, events
+):
+    lab.reports_stops = "stops" in reports
+    if reports == "nothing":
+        lab.patch.setattr(lab, "_report_start", lambda _key: None)
+    lab.start(flavor=first)
+    lab.wait(1)
+    lab.switch(STOPPED, WORKER)
+    for event in events.split():
+        if event == "change":
+            lab.cloud.set_flavor(WORKER, second)
+        else:
+            lab.switch(RUNNING if event == "start" else STOPPED, WORKER)
+            lab.wait(10 if event == "start" else 0)
+    label, cost = lab.total
+    assert label == "at most"
+    assert lab.bill.total(lab.uuid) - 0.05 <= cost <= 2 * 11 * 3 + 0.05
+
+
+def test_flavor_that_resume_has_set_is_charged_after_a_stop_that_no_command_saw(lab):
+    lab.reports_stops = True
+    lab.start()
+    lab.ok("pause a --yes")
+    lab.world.config["cluster/a"]["flavor"] = "large"
+    lab.ok("resume a --yes")
+    lab.wait(10)
+    lab.switch(STOPPED)
+    assert lab.bill.total(lab.uuid) == pytest.approx(60, abs=0.05)
+    assert lab.total == ("about", lab.billed)
+
+
 def test_every_resume_charges_a_flavor_that_the_frontend_has_no_price_for(lab):
     lab.start(budget=10, **MANAGED)
     lab.switch(STOPPED, WORKER)

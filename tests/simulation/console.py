@@ -55,7 +55,8 @@ class Console:
         self._semester.note(f"# {key} gets the flavor {flavor} from outside")
         with self._site.acting(None):
             self._site.cloud.set_flavor(key, flavor)
-        self._start(key)
+        if semester.chance(0.7):
+            self._start(key)
         self._look()
 
     def _look(self):

@@ -71,13 +71,17 @@ def editing(log: EventLog) -> Iterator[Sightings]:
         log.write_file(FILE, sightings.encode())
 
 
-def log_listing(survey: Survey, *, has_flavors: bool) -> None:
-    """Add a listing to the sightings. `has_flavors` means that the record has the cloud's flavors."""
+def log_listing(survey: Survey, recorded: Mapping[str, str]) -> None:
+    """Add a listing to the sightings.
+
+    Args:
+        recorded: each node's flavor before the record took the listed one; empty if the cloud lists none.
+    """
     for node in survey.nodes:
         if (key := survey.ids[node.name]) and not survey.never_started(node):
             since = survey.meters[node.name].since if node.name in survey.meters else 0
-            flavor = node.spec.flavor if has_flavors else ""
-            survey.sightings.observe(key, survey.find(node.name), flavor, since, survey.now)
+            flavors = (recorded[node.name], node.spec.flavor) if recorded else ("", "")
+            survey.sightings.observe(key, survey.find(node.name), flavors, since, survey.now)
 
 
 def log_power_off(survey: Survey, name: str, time: float | None) -> None:
@@ -103,7 +107,8 @@ def _count_node(tally: Tally, survey: Survey, node: NodeRecord, stop: Stop) -> b
     last = spans[-1] = spans[-1]._replace(off=min(spans[-1].off, max(stop.latest, spans[-1].seen)))
     rates, counted = survey.list_rates(node, spans), survey.get_cursor(node)
     witness = survey.ids[node.name] if survey.cluster.timers.coordinator and survey.find(node.name) else ""
-    for span, before, rate, after in zip(spans, [rates[0], *rates], rates, [*rates[1:], 0], strict=False):
+    following = [*rates[1:], survey.get_flavor_rate(node, node.spec.flavor, rates[-1])]
+    for span, before, rate, after in zip(spans, [rates[0], *rates], rates, following, strict=False):
         if span.start > counted + PRECISION and not span.is_ours:
             has_gap = True
             if witness and counted:
@@ -111,10 +116,11 @@ def _count_node(tally: Tally, survey: Survey, node: NodeRecord, stop: Stop) -> b
                     Interval(start=counted, end=span.start, hourly=before or 0, instance=witness)
                 )
         if counted := span.off:
-            assumed = _count_span(tally, span, rate, witness, stop if span is last else Stop())
-            if rate and after and after > rate:  # it may have had its next flavor for all the assumed time
-                tally.add(assumed, after, Certainty.POSSIBLE)
-                tally.add(-assumed, rate, Certainty.POSSIBLE)
+            former = survey.get_flavor_rate(node, span.former, rate)
+            lowest = former and rate and min(former, rate)
+            assumed = _count_span(tally, span, lowest, witness, stop if span is last else Stop())
+            tally.add_surcharge(span.off - span.start - assumed, lowest, former, rate)
+            tally.add_surcharge(assumed, lowest, former, rate, after)
     if last.off and survey.is_listed:
         tally.close(node.name, last.off)
     elif (opened := Meter(since=last.off or last.start, hourly=rates[-1])) != meter:

@@ -32,6 +32,7 @@ class Span(NamedTuple):
     Attributes:
         flavor: its flavor, if a listing has shown that.
         is_ours: whether one command listed it as stopped, started it and stopped it again.
+        former: the flavor that it had earlier, if it may have run with that instead.
     """
 
     start: float
@@ -39,6 +40,7 @@ class Span(NamedTuple):
     off: float = 0
     flavor: str = ""
     is_ours: bool = False
+    former: str = ""
 
 
 class Sightings:
@@ -71,13 +73,25 @@ class Sightings:
     def list_after(self, key: str, since: float) -> list[Span]:
         return [span for span in self._spans.get(key, ()) if not 0 < span.off <= since]
 
-    def observe(self, key: str, instance: Instance | None, flavor: str, since: float, now: float) -> None:
-        """Add what a listing shows. `since` is when the instance's meter started, or 0 if it has none."""
+    def observe(
+        self, key: str, instance: Instance | None, flavors: tuple[str, str], since: float, now: float
+    ) -> None:
+        """Add what a listing shows.
+
+        Args:
+            flavors: the instance's flavor in the record, and in the listing.
+            since: when the instance's meter started, or 0 if it has none.
+        """
         last, is_running = self.last(key), bool(instance and instance.state in BILLED)
         started, stopped = (min(instance.started_at, now), instance.stopped_at) if instance else (0, 0)
+        recorded, flavor = flavors
+        if key not in self._spans and since and not started:  # only the record knows how it began
+            self.add(key, last := Span(0, 0, flavor=recorded))
+        known = last.flavor if last.flavor and last.seen >= since else recorded  # whichever is newer
+        former = "" if is_running else known  # a running instance has kept its flavor since it started
         has_ended = last.off or (is_running and last.flavor not in ("", flavor))
         if started > last.seen and (has_ended or started > since + LAUNCH_TIME):  # the cloud dates a restart
-            self.add(key, Span(started, started, flavor=flavor))
+            self.add(key, Span(started, started, flavor=flavor, former=former))
         elif key not in self._spans:  # it may have had another flavor than a stopped instance has now
             self.add(key, Span(started, started))
         elif 0 < last.off <= since:  # the meter dates a restart
@@ -120,4 +134,5 @@ class Sightings:
 
 
 def _is_valid(row: list[Json]) -> bool:
-    return all(0 <= time < _MAX_TIME for time in row[:3]) and all(isinstance(text, str) for text in row[3:4])
+    times, flavors = row[:3], row[3::2]
+    return all(0 <= time < _MAX_TIME for time in times) and all(isinstance(text, str) for text in flavors)

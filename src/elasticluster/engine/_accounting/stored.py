@@ -75,6 +75,13 @@ class Tally:
         self._cost[certainty] += (hourly or 0) * seconds / HOUR
         self._is_unpriced |= hourly is None and seconds > 0
 
+    def add_surcharge(self, seconds: float, counted: float | None, *possible: float | None) -> None:
+        """Raise the upper bound for time that was added at one rate, but may have had any of the others."""
+        if counted is not None and seconds > 0:
+            highest = max([counted, *filter(None, possible)])
+            self._cost[Certainty.POSSIBLE] += (highest - counted) * seconds / HOUR
+            self._is_unpriced |= None in possible
+
     def add_interval(self, interval: Interval) -> None:
         """Add time that a node can still confirm. It is not part of ``Ledger.uncharged``."""
         self._intervals.append(interval)

@@ -96,11 +96,12 @@ class Survey:
     def list_unpriced(self) -> list[NodeSpec]:
         """Return the specs that uncounted spans need a price for, unless their meter has none either."""
         nodes = {
-            (node.kind, span.flavor): node
+            (node.kind, flavor): node
             for node in self.nodes
             if node.name not in self.meters or self.meters[node.name].hourly is not None
             for span in self.list_spans(node)
-            if span.flavor and self.cluster.ledger.prices
+            for flavor in (span.flavor, span.former, node.spec.flavor if span.off else "")
+            if flavor and self.cluster.ledger.prices
         }
         specs = (replace(node.spec, flavor=flavor) for (_, flavor), node in nodes.items())
         return [spec for spec in specs if get_rate(self.cluster, spec) is None]
@@ -114,9 +115,15 @@ class Survey:
         if not self.is_priced(node.name):
             return [0] * len(spans)
         rates = [get_rate(cluster, replace(node.spec, flavor=s.flavor or node.spec.flavor)) for s in spans]
+        return [self.get_flavor_rate(node, spans[0].flavor, meter.hourly), *rates[1:]] if meter else rates
+
+    def get_flavor_rate(self, node: NodeRecord, flavor: str, default: float | None) -> float | None:
+        """Return a node's list price with a flavor, or `default` if its price does not depend on that."""
+        cluster = self.cluster
         has_list_price = any(key.startswith(f"{node.kind}:") for key in cluster.ledger.prices)
         depends_on_flavor = has_list_price and node.kind not in cluster.limits.hourly_costs
-        return [meter.hourly, *rates[1:]] if meter and not (depends_on_flavor and spans[0].flavor) else rates
+        is_listed = flavor and depends_on_flavor and self.is_priced(node.name)
+        return get_rate(cluster, replace(node.spec, flavor=flavor)) if is_listed else default
 
 
 def _is_new_run(span: Span, counted: float) -> bool:

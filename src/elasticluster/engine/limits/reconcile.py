@@ -55,7 +55,8 @@ def _observe(
     adopted: Collection[str] = (),
 ) -> Survey:
     survey = Survey(adopt_flavors(cluster, context.provider, listing), sightings, listing, now, adopted)
-    observe.log_listing(survey, has_flavors=can_change_flavors(context.provider))
+    flavors = {node.name: node.spec.flavor for node in cluster.nodes}
+    observe.log_listing(survey, flavors if can_change_flavors(context.provider) else {})
     survey.cluster = add_prices(survey.cluster, context.provider, survey.list_unpriced(), now)
     return survey
 
