@@ -78,6 +78,7 @@ def test_every_command_that_prints_json_has_a_schema():
         ("status-overview", ["status", "--json"]),
         ("config-check", ["config", "check", "--json"]),
         ("config-show", ["config", "show", "slurm", "--json"]),
+        ("config-guests", ["config", "guests", "classroom", "--json"]),
         ("config-playbooks", ["config", "playbooks", "--json"]),
     ],
 )

@@ -26,6 +26,7 @@ edit       open the file of TEMPLATE in $VISUAL or $EDITOR, and then check it
 check      report all errors in the configuration, or only those that affect TEMPLATE;
            exits with 78 if there are any
 show       print each setting of TEMPLATE and its source, with secrets masked
+guests     list the accounts that the roster of TEMPLATE creates, and the rows that it skips
 playbooks  print the directory of the bundled playbooks
 
 A setting is KEY=VALUE, or KIND.KEY=VALUE for one kind of node. KEY+=VALUE adds to a list, and \
@@ -59,7 +60,9 @@ class ShowConfiguration(Command):
          elasticluster config unset slurm big lifetime"""
 
     def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("action", choices=(*_EDITS, "check", "show", "playbooks"), help="See above.")
+        parser.add_argument(
+            "action", choices=(*_EDITS, "check", "show", "guests", "playbooks"), help="See above."
+        )
         parser.add_argument(
             "cluster",
             nargs="?",
@@ -69,7 +72,9 @@ class ShowConfiguration(Command):
         parser.add_argument(
             "settings", nargs="*", default=[], metavar="KEY=VALUE", help="Settings to set, or keys to unset."
         )
-        parser.add_argument("--json", action="store_true", help="Print JSON (check, show and playbooks).")
+        parser.add_argument(
+            "--json", action="store_true", help="Print JSON (check, show, guests and playbooks)."
+        )
 
     def pre_run(self) -> None:
         action, name = self.params.action, self.params.cluster
@@ -83,15 +88,20 @@ class ShowConfiguration(Command):
             raise UsageError(f"`config {action}` accepts at most one template, and no further arguments.")
         if action in _EDITS and self.params.json:
             raise UsageError(f"`config {action}` has no `--json` output.", hint="Use `config show --json`.")
-        if action == "show" and name is None:
+        if action in ("show", "guests") and name is None:
             raise UsageError(
-                "`config show` needs the name of a template.", hint="Run `list-templates` to list them."
+                f"`config {action}` needs the name of a template.", hint="Run `list-templates` to list them."
             )
         if action == "playbooks" and name is not None:
             raise UsageError("`config playbooks` does not accept a template name.")
 
     def execute(self) -> int:
-        actions = {"check": self._check, "show": self._show, "playbooks": self._playbooks}
+        actions = {
+            "check": self._check,
+            "show": self._show,
+            "guests": self._guests,
+            "playbooks": self._playbooks,
+        }
         return actions.get(self.params.action, self._change)()
 
     def how_to_go_on(self) -> str:
@@ -145,6 +155,20 @@ class ShowConfiguration(Command):
             print_json({"template": name, "sections": [_section_to_json(part) for part in parts]})
         else:
             print("\n\n".join(map(_format_section, parts)))
+        return os.EX_OK
+
+    def _guests(self) -> int:
+        from elasticluster.cli.guests import format_guests, guests_to_json
+
+        configuration, name = self.creator.configuration, self.params.cluster
+        preview = configuration.preview_guests(name)
+        if self.params.json:
+            print_json(guests_to_json(name, preview))
+        else:
+            print(format_guests(name, preview), flush=True)
+        for warning in configuration.warnings(name):
+            if warning.at.path == preview.path or "common_guest" in warning.key:
+                say(f"WARNING: {warning}")
         return os.EX_OK
 
     def _playbooks(self) -> int:

@@ -95,6 +95,7 @@ class Init(Command):
             raise UsageError(f"Invalid `--max-workers` {count}: expected 1 or more.")
 
     def execute(self) -> int:
+        from elasticluster.cli.guests import summarize_guests
         from elasticluster.config.generate import find_discovery
         from elasticluster.model import ComponentRef
         from elasticluster.providers.common.errors import MissingSettingError
@@ -122,6 +123,8 @@ class Init(Command):
         print(f"Wrote {self._path}:\n\n{text}")
         for note in account.notes:
             say(note)
+        if self._guests.accounts:
+            print(summarize_guests(self._template, self._guests))
         is_free = get_capabilities(ComponentRef(type=provider)).billed is False
         cost = "" if is_free else ", which incurs charges"
         print(f"To change a setting: {self.line('config', 'set', self._template, 'KEY=VALUE')}")
@@ -221,6 +224,7 @@ class Init(Command):
                 self._reject_ignored_keys(creator.configuration.warnings(self._template))
                 cluster = creator.create_cluster(self._template)
                 creator.check(cluster)
+                self._guests = creator.configuration.preview_guests(self._template)
                 with self.show_progress() as cluster.listener:
                     cluster.dry_run()
             except ElastiClusterError as error:

@@ -226,9 +226,18 @@ def format_start_plan(cluster: ClusterRecord, plan: StartPlan) -> str:
         f"  * volume {spec.name} ({spec.size} GB at {spec.mount}), created if it does not exist"
         for spec in cluster.volumes
     ]
+    lines += _format_guests(cluster)
     lines += format_host_changes(plan.hosts)
     lines += format_forecast(plan.forecast) if plan.forecast else []
     return _format_dry_run(cluster, lines)
+
+
+def _format_guests(cluster: ClusterRecord) -> list[str]:
+    from elasticluster.setup.accounts import count_guests
+
+    kinds = cluster.setup.args.get("environment_vars") if cluster.setup.type == "ansible" else None
+    count = max(map(count_guests, (kinds or {}).values()), default=0)
+    return [f"  * {count:,} guest account{'s' * (count != 1)}, which `config guests` lists"] if count else []
 
 
 def _format_pending_removals(cluster: ClusterRecord) -> list[str]:

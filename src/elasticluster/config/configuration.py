@@ -33,6 +33,7 @@ from elasticluster.exceptions import ConfigurationError, TemplateNotFound
 
 if TYPE_CHECKING:
     from elasticluster.config.assignments import Changes
+    from elasticluster.config.guest_preview import GuestPreview
     from elasticluster.config.show import Part
     from elasticluster.config.template import Template, TemplateSummary
     from elasticluster.model import ComponentRef
@@ -125,6 +126,17 @@ class Configuration:
         from elasticluster.config.show import Explainer
 
         return Explainer(self.template(name), self._sections).explain()
+
+    def preview_guests(self, name: str) -> GuestPreview:
+        """Return the accounts that a template's guests get, and the roster's rows that get none."""
+        from elasticluster.config.guest_preview import preview_guests
+        from elasticluster.config.variables import merge_variables
+
+        template, cluster = self.template(name), self._sections[f"cluster/{name}"]
+        setup = self._sections[f"setup/{cluster.text('setup')}"]
+        is_ansible = template.setup.type == "ansible"
+        kinds = [merge_variables(setup, cluster, kind) for kind in template.kinds if is_ansible]
+        return preview_guests(template, next(iter(kinds), {}))
 
     def secret_names(self, name: str) -> set[str]:
         """Return the keys of a template whose values are, or contain, secrets."""

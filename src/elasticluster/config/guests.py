@@ -9,24 +9,39 @@ from pathlib import Path
 from elasticluster.config.problems import Position, Problem, Report
 from elasticluster.config.reader import Entry
 from elasticluster.model import ComponentRef
-from elasticluster.setup.guests import GUESTS, format_people, list_warnings, names_roster, read_roster
+from elasticluster.setup.guests import (
+    GUESTS,
+    format_people,
+    list_warnings,
+    names_roster,
+    parse_columns,
+    read_roster,
+)
 from elasticluster.setup.roster import RosterError
 
 
-def expand_roster(entry: Entry, report: Report) -> str:
+def locate_roster(entry: Entry) -> Path:
+    return Path(entry.at.path).absolute().parent / os.path.expanduser(entry.text)  # noqa: PTH111 - never raises
+
+
+def expand_roster(entry: Entry, columns: Entry | None, report: Report) -> str:
     """Return the value to store. A missing file is reported later, because a stored cluster needs none."""
     if not names_roster(entry.text):
         report.warnings.extend(map(entry.problem, list_warnings(entry.text)))
+        if columns and columns.text:
+            report.warnings.append(columns.unused(f"has no effect: {GUESTS} is not the path of a roster"))
         return entry.text
-    path = Path(entry.at.path).absolute().parent / os.path.expanduser(entry.text)  # noqa: PTH111 - never raises
+    path = locate_roster(entry)
     try:
-        roster = read_roster(path)
+        roster = read_roster(path, parse_columns(columns and columns.text))
     except FileNotFoundError:
         pass
     except OSError as error:
         report.problems.append(entry.problem(f"cannot read '{path}': {error.strerror}"))
     except RosterError as error:
         report.problems.append(Problem(Position(str(path), error.line), error.problem))
+    except ValueError:
+        pass  # the columns are reported like any other invalid variable
     else:
         report.warnings += [Problem(Position(str(path), line), text) for line, text in roster.warnings]
         return format_people(roster.people)

@@ -20,7 +20,7 @@ from elasticluster.config.unused import find_unused_variables
 from elasticluster.config.variables import GLOBAL, Variable, list_direct_variables, merge_variables, variables
 from elasticluster.model import ComponentRef, Json, Login
 from elasticluster.naming import check_kind
-from elasticluster.setup.guests import GUESTS, names_roster
+from elasticluster.setup.guests import COLUMNS, GUESTS, names_roster
 
 if TYPE_CHECKING:
     from elasticluster.setup.settings import Settings
@@ -103,7 +103,7 @@ class SetupSection:
         entries = merge_variables(self._setup, self._cluster, kind)
         values = {name: entry.text for name, entry in entries.items()}
         if GUESTS in entries and provider == "ansible":
-            values[GUESTS] = expand_roster(entries[GUESTS], self._report)
+            values[GUESTS] = expand_roster(entries[GUESTS], entries.get(COLUMNS), self._report)
         return values
 
     def _resolve_provider(self) -> tuple[str, dict[str, Json], Settings | None]:

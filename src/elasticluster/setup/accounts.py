@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from elasticluster.model import ClusterRecord, Json
 from elasticluster.setup.contents import validate_contents
 from elasticluster.setup.formats import is_template
-from elasticluster.setup.guests import GUESTS
+from elasticluster.setup.guests import GUESTS, load_guests
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.variables import convert_value
 
@@ -110,7 +110,7 @@ def _read(variables: Mapping[str, Json], name: str) -> Json:
     if name not in variables:
         return {}
     try:
-        value = convert_value(name, variables[name])
+        value = convert_value(name, (load_guests(variables) if name == GUESTS else variables)[name])
         validate_contents(name, value, {})
     except ValueError:
         return None

@@ -9,19 +9,20 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterable
-from dataclasses import asdict
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from urllib.parse import unquote
 
 from elasticluster._util.parsing import quote
 from elasticluster.model import Json
-from elasticluster.setup.roster import Person, Roster, RosterError, decode_roster, parse_names, parse_roster
+from elasticluster.setup.roster import COLUMN_KEYS, Person, Roster, RosterError, parse_file, parse_names
 
 GUESTS = "common_guests"
+COLUMNS = "common_guest_columns"
 
 _MAX_GUESTS, _MAX_BYTES = 2000, 2**23
 _EXPECTED = "expected a count such as 30, the path of a roster, or names in brackets such as [ada, alan]"
+_DETAILS = ("user", "name", "email", "login", "id", "spare")
 _USER_RE = re.compile(r"[a-z][a-z0-9_-]{0,26}")
 _NOT_NAMES = {
     r".*\b(ssh|ecdsa)-\S+ AAAA.*|[^@]*\.pub": "SSH keys belong in common_user_keys",
@@ -33,16 +34,45 @@ def names_roster(value: Json) -> bool:
     return isinstance(value, str) and not re.fullmatch(r"|-?\d+|\[.*", value, re.DOTALL)
 
 
-def read_roster(path: Path) -> Roster:
+def parse_columns(value: Json) -> dict[str, str]:
+    """Convert ``common_guest_columns``. Raise ValueError if it is invalid."""
+    import yaml
+
+    try:
+        # With this loader, a heading such as "No" stays a string.
+        columns = yaml.load(value, yaml.BaseLoader) if isinstance(value, str) else value  # noqa: S506
+    except yaml.YAMLError:
+        columns = [value]
+    if not isinstance(columns := columns or {}, dict) or any(
+        isinstance(item, list | dict) for item in columns.values()
+    ):
+        raise ValueError("expected headings or column numbers, such as {name: Student, email: 3}")
+    if unknown := [key for key in columns if key not in COLUMN_KEYS]:
+        raise ValueError(f"unknown key {quote(str(unknown[0]))}; expected {', '.join(COLUMN_KEYS)}")
+    return {key: " ".join(str(column or "").split()) for key, column in columns.items()}
+
+
+def load_guests(variables: Mapping[str, Json]) -> Mapping[str, Json]:
+    """Return the variables with a roster's people in place of its path. Raise ValueError if it is invalid."""
+    if not names_roster(variables.get(GUESTS)):
+        return variables
+    return {**variables, GUESTS: _load(variables[GUESTS], parse_columns(variables.get(COLUMNS)))}
+
+
+def read_roster(path: Path, columns: Mapping[str, str]) -> Roster:
     """Raise RosterError if the file is invalid, and OSError if it cannot be read."""
     with path.open("rb") as file:
         data = file.read(_MAX_BYTES + 1)
     if len(data) > _MAX_BYTES:
         raise RosterError(0, f"expected at most {_MAX_BYTES >> 20} MiB")
-    roster = parse_roster(decode_roster(data))
+    roster = parse_file(data, columns)
     if len(roster.people) > _MAX_GUESTS:
         raise RosterError(0, f"expected at most {_MAX_GUESTS} people, not {len(roster.people)}")
     return roster
+
+
+def list_details(person: Person) -> dict[str, str]:
+    return {key: value for key in _DETAILS if (value := getattr(person, key))}
 
 
 def format_people(people: Iterable[Person]) -> str:
@@ -51,10 +81,7 @@ def format_people(people: Iterable[Person]) -> str:
     def escape(text: str) -> str:
         return re.sub("[{%#]", lambda match: f"%{ord(match[0]):02X}", text)
 
-    entries = [
-        {key: escape(value) for key, value in asdict(person).items() if value and key != "line"}
-        for person in people
-    ]
+    entries = [{key: escape(value) for key, value in list_details(person).items()} for person in people]
     return json.dumps(entries, ensure_ascii=False)
 
 
@@ -71,7 +98,7 @@ def describe_guests(value: Json) -> Json:
 def convert_guests(value: Json) -> list[dict[str, str]]:
     """Convert any form of the variable to the role's list. Raise ValueError if it is invalid."""
     if names_roster(value):
-        value = _load(value)
+        value = _load(value, {})
     if isinstance(value, str):
         value = _parse_list(value) if value.startswith("[") else int(value or 0)
     if type(value) is int:
@@ -106,6 +133,16 @@ def list_warnings(text: str) -> list[str]:
     return [_refer_to_entries(f"line {line}: {text}") for line, text in [*roster.warnings, *mistaken]]
 
 
+def read_inline_guests(text: str) -> Roster:
+    """Return the people of a valid count or list, whose lines are the numbers of its entries."""
+    if roster := _read_names(_parse_list(text) if text.startswith("[") else None):
+        return roster
+    guests: list[Json] = [
+        {key: unquote(str(guest[key])) for key in _DETAILS if key in guest} for guest in convert_guests(text)
+    ]
+    return Roster([Person(line=number, **guest) for number, guest in enumerate(guests, 1)])
+
+
 def _read_names(value: Json) -> Roster | None:
     """Return the people in a list of names, or None for any other value."""
     if not (value and isinstance(value, list | tuple) and all(isinstance(name, str) for name in value)):
@@ -120,9 +157,10 @@ def _refer_to_entries(message: str) -> str:
     return re.sub(r"\bline (?=\d)", "entry ", message.replace("on line ", "line "))
 
 
-def _load(path: str) -> str:
+def _load(path: str, columns: Mapping[str, str]) -> str:
     try:
-        return format_people(read_roster(Path(os.path.expanduser(path))).people)  # noqa: PTH111 - never raises
+        file = Path(os.path.expanduser(path))  # noqa: PTH111 - never raises
+        return format_people(read_roster(file, columns).people)
     except OSError as error:
         raise ValueError(f"cannot read {path!r}: {error.strerror}; {_EXPECTED}") from None
     except RosterError as error:

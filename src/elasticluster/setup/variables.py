@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from elasticluster._util.parsing import parse_bool, parse_float, parse_int, split_list
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
-from elasticluster.setup.guests import GUESTS, convert_guests
+from elasticluster.setup.guests import COLUMNS, GUESTS, convert_guests, load_guests, parse_columns
 from elasticluster.setup.legacy_variables import OLD, VALUE_REPLACEMENTS
 from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, load_yaml
 
@@ -86,6 +86,8 @@ def convert_value(
     """
     if name == GUESTS:
         return convert_guests(value)
+    if name == COLUMNS:
+        return parse_columns(value)
     if not isinstance(value, str):
         return value
     name = OLD.get(name, name) if older else name
@@ -121,7 +123,7 @@ def convert_variables(
     specs = known_variables(folders, without)
     variables = {
         name: value
-        for name, value in variables.items()
+        for name, value in load_guests(variables).items()
         if value != "" or not _is_unset_if_empty(specs.get(OLD.get(name, name) if older else name, {}))
     }
     values = {

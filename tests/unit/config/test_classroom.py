@@ -1,8 +1,11 @@
 """The variables for a class: guests, their memory limit, and HTTPS."""
 
+import re
+
 import pytest
 from tests.support.e2e.certificates import write_certificate
 
+from elasticluster.cli.guests import format_guests
 from elasticluster.conf._preflight import find_problems
 from elasticluster.config.differences import differences, merge_template
 from elasticluster.setup.formats import is_template
@@ -110,3 +113,43 @@ def test_invalid_setting_gets_one_error(files, setup, reason):
         write_certificate(files.folder / name, "127.0.0.1")
     problems = find_problems(read(files, setup.replace("DIR", str(files.folder))), "slurm")
     assert [reason in problem.message for problem in problems] == [True] * bool(reason), problems
+
+
+def test_preview_has_the_accounts_of_a_new_cluster_and_the_skipped_rows(files):
+    rows = ["Nr,Who,Mail", "2,Wei Li,wei@b.example", "1,Wei Li,wei@a.example", "3,Eve,admin@a.example", "4,,"]
+    (files.folder / "class.csv").write_text("\n".join(rows))
+    configuration = read(files, f"{GUESTS}=class.csv\nglobal_var_common_guest_columns={{name: Who}}")
+    preview = configuration.preview_guests("slurm")
+    assert [(person.line, person.user) for person in preview.accounts] == [
+        (2, "wei2"),
+        (3, "wei"),
+        (4, "admin2"),
+    ]
+    assert [*preview.roster.skipped] == [1, 5]
+    assert re.search(
+        r"^2 +wei2 +Wei Li +wei@b.example +Who, Mail$", format_guests("slurm", preview), re.MULTILINE
+    )
+    assert {guest["name"] for guest in get_guests(configuration.template("slurm").to_record())} == {
+        "Wei Li",
+        "Eve",
+    }
+
+
+@pytest.mark.parametrize(("value", "users"), [("2", "guest01 guest02"), ("[bo, al]", "bo al"), ("", "")])
+def test_preview_lists_a_count_or_a_list(files, value, users):
+    preview = read(files, f"{GUESTS}={value}").preview_guests("slurm")
+    assert [person.user for person in preview.accounts] == users.split()
+
+
+@pytest.mark.parametrize(
+    ("columns", "problem"), [("{mail: 2}", "unknown key 'mail'"), ("Name", "expected headings")]
+)
+def test_invalid_guest_columns_are_rejected(files, columns, problem):
+    (files.folder / "class.csv").write_text("Ada\n")
+    (found,) = read(files, f"{GUESTS}=class.csv\nglobal_var_common_guest_columns={columns}").problems("slurm")
+    assert problem in found.message
+
+
+def test_guest_columns_without_a_roster_get_a_warning(files):
+    (warning,) = read(files, f"{GUESTS}=3\nglobal_var_common_guest_columns={{name: 1}}").warnings("slurm")
+    assert "has no effect" in warning.message

@@ -408,3 +408,43 @@ def test_hub_lists_passwords_where_nfs_denies_root_the_people(home, monkeypatch,
     assert json.loads(capsys.readouterr().out)["users"] == [
         {"user": "ada", "password": "secret", "name": "", "email": ""}
     ]
+
+
+@pytest.mark.parametrize(
+    ("earlier", "text", "columns"),
+    [
+        (  # 2.1 took the first column of addresses
+            [{"user": "dh", "name": "Ada Lovelace", "email": "dh@a.example"}],
+            "Name,Tutor email,Email\nAda Lovelace,dh@a.example,ada@a.example",
+            {},
+        ),
+        (
+            [
+                {"user": "bo", "name": "Al Lee", "email": "bo@a.example"},
+                {"user": "al", "name": "Bo Lee", "email": "al@a.example"},
+            ],
+            "Name,Partner email,Email\nAl Lee,bo@a.example,al@a.example\nBo Lee,al@a.example,bo@a.example",
+            {},
+        ),
+        ([{"user": "micha3-b1k", "name": "Micha³ B¹k"}], "Name\nMichał Bąk", {}),
+        ([{"user": "martin-lea", "name": "Léa MARTIN"}], "Numéro;Nom;Prénom\n22001234;MARTIN;Léa", {}),
+        (
+            [{"user": "al1", "name": "Ada", "login": "al1", "email": "a@a.example", "id": "1001"}],
+            "Username,Name,Email,ID,Nick,Private,Number\nal1,Ada,a@a.example,01001,ada,b@b.example,77",
+            {"username": "Nick", "email": "Private", "id": "Number"},
+        ),
+    ],
+)
+def test_reading_a_row_differently_changes_no_account(assign, home, earlier, text, columns):
+    def list_owners():
+        return {user: entry["name"] for user, entry in guests.load(guests.PEOPLE).items()}
+
+    accounts, owners = assign(json.dumps(earlier)), list_owners()
+    for _ in range(2):
+        assert assign(format_people(parse_roster(text, columns).people)) == accounts
+        assert [name[:2] for name in list_owners().values()] == [name[:2] for name in owners.values()]
+
+
+def test_student_does_not_inherit_the_account_of_their_tutor(assign):
+    assign(["Name,Email", "David Hilbert,dh@a.example"])
+    assert [*assign(["Name,Tutor email,Email", "Ada Lovelace,dh@a.example,ada@a.example"])] == ["ada"]

@@ -1,6 +1,17 @@
 """Read a class roster: a list of names, or a table as a spreadsheet or course system exports it."""
 
-from elasticluster.setup.roster.people import Person, Roster, parse_names, parse_roster
+from elasticluster.setup.roster.layout import COLUMN_KEYS
+from elasticluster.setup.roster.people import parse_file, parse_names, parse_roster
+from elasticluster.setup.roster.person import Person, Roster
 from elasticluster.setup.roster.table import RosterError, decode_roster
 
-__all__ = ["Person", "Roster", "RosterError", "decode_roster", "parse_names", "parse_roster"]
+__all__ = [
+    "COLUMN_KEYS",
+    "Person",
+    "Roster",
+    "RosterError",
+    "decode_roster",
+    "parse_file",
+    "parse_names",
+    "parse_roster",
+]

@@ -17,6 +17,9 @@ _LETTERS = str.maketrans(
     | {"\N{LATIN SMALL LETTER DOTLESS I}": "i"}
 )
 _OWNER = "(student|participant|user|your|whatisyour)?s?"
+_OTHERS = "parent|guardian|teacher|instructor|advisor"
+_EMAIL = "(email(address|adresse|adres)?|courriel|correo(electronico)?)"
+_DATE_RE = re.compile(r"\d{1,4}[/-]\w+[/-]\d+")
 _ROLE_RE = re.compile("student|participant|attendee|member|learner|teilnehmer(in)?|user|usuario")
 _HEADINGS = {  # without accents, spaces and punctuation; Moodle's translations are among them
     "given": (
@@ -30,10 +33,7 @@ _HEADINGS = {  # without accents, spaces and punctuation; Moodle's translations 
         rf"{_OWNER}(full|display|sortable)?names?|(student|participant|attendee|member|learner)s?"
         "|vollstandigername|teilnehmer(in|innen)?|nomcomplet|nombrecompleto|naam"
     ),
-    "email": (
-        r"(?!.*(parent|guardian|teacher|instructor|advisor))"
-        r"(.*email(address|adresse|adres)?|mail(adresse)?|.*courriel|.*correo(electronico)?)"
-    ),
+    "email": rf"(?!.*({_OTHERS}))(.*{_EMAIL}|mail(adresse)?)",
     "login": (
         "user(name)?|(sis)?login(id|name)?|netid|account|(benutzer|anmelde)name|kennung|nomdutilisateur"
         "|(nombrede)?usuario|gebruikersnaam"
@@ -52,11 +52,36 @@ def fold(text: str) -> str:
     return "".join(char for char in decomposed if not unicodedata.combining(char))
 
 
+def simplify_heading(heading: str) -> str:
+    return re.sub(r"[\W_]", "", fold(heading))
+
+
+def is_plain_email_heading(heading: str) -> bool:
+    """Return whether a heading means "e-mail address", and does not say whose or which."""
+    pattern = f"{_OWNER}(adresse(de)?|direccionde|indirizzo|enderecode)?({_EMAIL}|mail(adresse)?)"
+    return bool(re.fullmatch(pattern, simplify_heading(heading)))
+
+
+def is_someone_elses(heading: str) -> bool:
+    return bool(re.search(_OTHERS, simplify_heading(heading)))
+
+
+def count_id_digits(cell: str) -> int:
+    """Return the number of digits in a cell that could be a student ID, and otherwise 0."""
+    number = cell.removesuffix(".0")
+    is_id = HEADED_ID_RE.fullmatch(number) and "." not in number and not _DATE_RE.fullmatch(number)
+    return sum(map(str.isdecimal, number)) if is_id else 0
+
+
+def remove_addresses(text: str) -> str:
+    return re.sub(rf"[<(]?(mailto:)?{EMAIL_RE.pattern}[>)]?", "", text).strip(" ,;")
+
+
 def read_header(cells: Sequence[str]) -> dict[int, str]:
     """Return the role of each known column by position. The result is empty if the row is not a header."""
     if any(map(EMAIL_RE.search, cells)):
         return {}
-    words = [re.sub(r"[\W_]", "", fold(cell)) for cell in cells]
+    words = [*map(simplify_heading, cells)]
     roles = {
         position: role
         for position, word in enumerate(words)

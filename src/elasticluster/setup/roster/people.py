@@ -1,24 +1,49 @@
-"""Find the people in a roster's rows. No row is dropped silently if it could be a person."""
+"""Find the people in a roster's rows. Each row with content gets an account, or is listed as skipped."""
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import replace
+from types import MappingProxyType
+from typing import TypeAlias
 
 from elasticluster._util.parsing import quote
-from elasticluster.setup.roster.columns import EMAIL_RE, HEADED_ID_RE, ID_RE, fold, read_header
-from elasticluster.setup.roster.table import RosterError, Row, split_rows
+from elasticluster.setup.roster import workbook
+from elasticluster.setup.roster.columns import EMAIL_RE, ID_RE, read_header, remove_addresses
+from elasticluster.setup.roster.layout import NAME_THE_COLUMNS, Layout, find_header
+from elasticluster.setup.roster.person import IDENTIFIERS, Person, Roster, build_person
+from elasticluster.setup.roster.table import (
+    SAVE_AS,
+    RosterError,
+    Row,
+    Table,
+    decode_roster,
+    guess_code_page,
+    split_table,
+)
 
-_MAX_TITLE_ROWS = 15
+_Pairs: TypeAlias = Sequence[tuple[Row, Person]]
+
+_AUTOMATIC: Mapping[str, str] = MappingProxyType({})
 _FEW_ROWS = 3  # a title, a person and a footer
-_MAX_NAME, _MAX_USER = 200, 27  # the latter leaves room for a number that tells namesakes apart
-_IDENTIFIERS = {"email": "e-mail address", "login": "user name", "id": "ID"}
+_SUBHEADINGS = 2  # a gradebook's rows of dates and points
+_MAX_NAME = 200
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
 _CANVAS_ROWS = ("Points Possible", "Student, Test", "Test Student")
 _LIST_MARK_RE = re.compile(r"^(\d+[.)]|[-*•])\s+")
-_NO_LOGIN_RE = re.compile(r".*@.*|\W*|n/a|tbd", re.IGNORECASE)  # an address, or a placeholder
+# What other code pages' letters look like in Windows-1252.
+_SYMBOL_RE = re.compile(r"[¡-©¬¯±-³¶¸¹¼-¿×÷†‡‰][^\W\d_]|[^\W\d_][³¹¾¿]|Ã[^\x00-\x7f]")  # noqa: RUF001
+_LOST_LETTER_RE = re.compile(r"\?[^\W\d_]|\ufffd")
+_WESTERN_ALPHABETS = (
+    "àâæçéèêëîïôœùûüÿ",
+    "äöüßé",
+    "áéíóúüñàèòïç",
+    "áâãàçéêíóôõúü",
+    "àèéìòù",
+    "åäöæøéü",
+    "šžäöõü",
+)
 _TITLE_RE = re.compile(
     r""": | \d\d | ^\d | (?-i:\s(to|of|and|for|in|und|für)\s)
     | \b(roster|class(list)?|course|cours|curso|students|participants|attendees|workshop|seminar|tutorial
@@ -30,67 +55,50 @@ _SUBJECT_RE = re.compile(  # only in a first line of one cell, because a column 
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True, order=True)
-class Person:
-    """A roster's entry.
-
-    Attributes:
-        user: the preferred account name. The cluster adds a number if it is taken.
-        login: the user name in the roster, if it has such a column.
-    """
-
-    user: str = ""
-    name: str = ""
-    email: str = ""
-    login: str = ""
-    id: str = ""
-    line: int = field(default=0, compare=False)
-
-
-@dataclass(frozen=True, slots=True)
-class Roster:
-    """The people in a roster, sorted, and a ``(line, message)`` warning for each guess."""
-
-    people: list[Person]
-    warnings: list[tuple[int, str]]
+def parse_file(data: bytes, columns: Mapping[str, str] = _AUTOMATIC) -> Roster:
+    """Read a text file or a workbook. `columns` are as for :class:`Layout`."""
+    if data.startswith(workbook.SIGNATURE):
+        sheet, *others = workbook.read_sheets(data) or [workbook.Sheet("", "", "")]
+        roster = _parse_table(split_table(sheet.text, sheet.separator), columns)
+        roster.source = f"sheet {quote(sheet.title)}"
+        advice = "only the first sheet is read, so move its students there, or delete it"
+        roster.warnings += [(0, f"ignored the sheet {quote(other.title)}: {advice}") for other in others]
+    else:
+        roster = parse_roster(decode_roster(data), columns)
+        if code_page := guess_code_page(data):
+            roster.source = f"read as {code_page}"
+            roster.warnings += _check_code_page(roster.people, code_page)
+    return roster
 
 
-def parse_roster(text: str) -> Roster:
+def parse_roster(text: str, columns: Mapping[str, str] = _AUTOMATIC) -> Roster:
     """Raise RosterError if the roster is empty or ambiguous."""
-    rows, roster = split_rows(text), Roster([], [])
-    header = max(rows[:_MAX_TITLE_ROWS], key=lambda row: len(read_header(row.cells)), default=Row(0, ()))
-    if roles := read_header(header.cells):
-        roster.warnings.extend(_check_preamble(rows[: rows.index(header)], header, roles))
-        rows = [row for row in rows if row.line > header.line and row.cells != header.cells]
-    if roles and len(header.filled) > 1:
-        ids = _select_id_columns(rows, header, roles, roster)
-        people = [_read_columns(row, roles, len(header.cells), ids) for row in rows]
-        if {"name", "given", "family"}.isdisjoint(roles.values()):
-            roster.warnings.extend(
-                (row.line, f"skipped {quote(row.filled[0])}; if it is a person, call that column `Name`")
-                for row, person in zip(rows, people, strict=True)
-                if not person
-            )
+    return _parse_table(split_table(text), columns)
+
+
+def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
+    rows, roster = table.rows, Roster()
+    for comment in table.comments:
+        roster.skip(comment, "it is a comment")
+    if header := find_header(rows, columns):
+        rows = _skip_headers(rows, header, roster)
+    layout = None
+    if columns or (header and len(header.filled) > 1):
+        layout = Layout(header, rows, columns)
+        roster.warnings += layout.warnings
+        pairs = [*_read_columns(rows, layout, roster)]
     else:  # a spreadsheet does not quote the commas in a single column, unless they are its separator
-        people = [_read_cells(row, is_one_column=bool(roles)) for row in rows]
-    pairs = [(row, person) for row, person in zip(rows, people, strict=True) if person]
-    titles = {*_find_titles(pairs, has_header=bool(roles))}
-    roster.warnings.extend(
-        (
-            row.line,
-            f"skipped {quote(' '.join(row.filled))} as a title; if it is a person, add an e-mail address",
-        )
-        for row, _ in pairs
-        if row.line in titles
-    )
+        pairs = [(row, _read_cells(row, header)) for row in rows]
+    titles = {*_find_titles(pairs, has_header=bool(header))}
+    for row in (row for row in rows if row.line in titles):
+        roster.skip(row, "it looks like a title or heading", "if it is a person, add an e-mail address")
     pairs = [(row, person) for row, person in pairs if row.line not in titles]
-    if not roles:
+    if not (header or layout):
         _check_cells(pairs)
         roster.warnings.extend(_check_first_row(pairs))
-    _merge_duplicates([_check_person(person) for _, person in pairs], roster)
-    if not roster.people:
-        raise RosterError(0, "it lists nobody: expected one name or e-mail address per line")
-    return Roster(sorted(roster.people), roster.warnings)
+    if layout or all(row.cells[1:] for row, _ in pairs):  # a plain list may mix names and addresses
+        pairs = [*_check_identifiers(pairs, layout, roster)]
+    return _finish(pairs, roster, "one name or e-mail address per line")
 
 
 def parse_names(entries: Sequence[str]) -> Roster:
@@ -99,148 +107,121 @@ def parse_names(entries: Sequence[str]) -> Roster:
     The exception is a first entry that names several columns, which cannot be a person.
     """
     text = "\n".join(" ".join(entry.splitlines()) for entry in entries)
-    rows = split_rows(text)
+    rows, roster = split_table(text).rows, Roster()
     if rows and len(read_header(rows[0].cells)) > 1:
         return parse_roster(text)
     lines = {row.line for row in rows}
-    skipped = [(line, entry) for line, entry in enumerate(entries, 1) if line not in lines]
-    roster = Roster([], [(line, f"skipped {quote(entry)}, which is not a name") for line, entry in skipped])
-    pairs = [(row, person) for row in rows if (person := _read_cells(row, is_one_column=False))]
+    for line, entry in enumerate(entries, 1):
+        if line not in lines:
+            roster.skipped[line] = (entry, "it is not a name")
+            roster.warnings.append((line, f"skipped {quote(entry)}, which is not a name"))
+    pairs = [(row, _read_cells(row, None)) for row in rows]
     _check_cells(pairs)
-    _merge_duplicates([_check_person(person) for _, person in pairs], roster)
+    return _finish(pairs, roster, "names or e-mail addresses")
+
+
+def _finish(pairs: _Pairs, roster: Roster, expected: str) -> Roster:
+    for _, person in pairs:
+        _check_person(person, roster)
+    _merge_duplicates(pairs, roster)
     if not roster.people:
-        raise RosterError(0, "it lists nobody: expected names or e-mail addresses")
-    return Roster(sorted(roster.people), roster.warnings)
+        raise RosterError(0, f"it lists nobody: expected {expected}")
+    roster.people.sort()
+    return roster
 
 
-def _check_preamble(rows: Sequence[Row], header: Row, roles: Mapping[int, str]) -> Iterator[tuple[int, str]]:
-    """Reject a person above the header, and yield a warning for each row that may be one."""
+def _skip_headers(rows: Sequence[Row], header: Row, roster: Roster) -> list[Row]:
+    """Return the rows below the header, without its repetitions. Reject a person above it."""
+    addresses = [position for position, role in read_header(header.cells).items() if role == "email"]
+    body = []
     for row in rows:
-        has_address = any(
-            roles.get(position) == "email" and EMAIL_RE.fullmatch(cell)
-            for position, cell in enumerate(row.cells)
-        )
-        if has_address and not re.search("(?i):|instructor|teacher|contact", row.cells[0]):
+        if row.cells == header.cells:
+            roster.skip(row, "it is the header")
+        elif row.line > header.line:
+            body.append(row)
+        elif any(map(EMAIL_RE.fullmatch, map(row.get, addresses))) and not re.search(
+            "(?i):|instructor|teacher|contact", row.cells[0]
+        ):
             raise RosterError(row.line, "this person is above the header: move the row down, or delete it")
-        if len(row.filled) == len(header.filled) and not _TITLE_RE.search(" ".join(row.filled)):
-            yield (
-                row.line,
-                f"skipped {quote(' '.join(row.filled))}, which is above the header on line {header.line}",
-            )
+        else:
+            may_be_person = len(row.filled) == len(header.filled) and not _TITLE_RE.search(row.text)
+            advice = "if it is a person, move it down" * may_be_person
+            roster.skip(row, f"it is above the header on line {header.line}", advice)
+    return body
 
 
-def _select_id_columns(
-    rows: Sequence[Row], header: Row, roles: Mapping[int, str], roster: Roster
-) -> list[int]:
-    """Return the positions of the ID columns that have one value per person, and warn about the others."""
-    pairs = [(row, person) for row in rows if (person := _read_columns(row, roles, len(header.cells), ()))]
-    selected = []
-    for position in (position for position, role in roles.items() if role == "id"):
-        clash = _find_clash(pairs, position)
-        if not clash:
-            selected.append(position)
-        elif not all(person.id for _, person in pairs):
-            line, problem = clash
-            roster.warnings.append((line, f"ignored the column {quote(header.cells[position])}: {problem}"))
-    return selected
+def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterator[tuple[Row, Person]]:
+    for row in rows:
+        if not (person := layout.read(row)):
+            remedy = "fill in its name" if layout.has_names else "call that column `Name`"
+            advice = f"if it is a person, {remedy}, or {NAME_THE_COLUMNS}"
+            roster.skip(row, "it has no name, e-mail address, user name or ID", advice)
+        elif person.name in _CANVAS_ROWS:
+            roster.skip(row, "Canvas adds this row")
+        elif not person.is_identified and len({*read_header(row.cells).values()}) > 1:
+            roster.skip(row, "it is another header", "make sure that the columns below it are the same")
+        else:
+            yield row, person
 
 
-def _find_clash(pairs: Sequence[tuple[Row, Person]], position: int) -> tuple[int, str] | None:
-    """Return the first line that shows that a column does not identify people, and the reason."""
-    by_value: dict[str, Person] = {}
-    by_identifier: dict[str, tuple[str, int]] = {}
+def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> Iterator[tuple[Row, Person]]:
+    """Report the rows that lack the identifier that the others have, and yield those that may be people.
+
+    A student without an address must keep their account, so a row is skipped only if it differs in more.
+    """
+    identified = [person for _, person in pairs if person.is_identified]
+    shared = [
+        label for kind, label in IDENTIFIERS.items() if all(getattr(person, kind) for person in identified)
+    ]
+    has_full_names = all(" " in person.name for person in identified)
+    lacked, count = " or ".join(shared or IDENTIFIERS.values()), len(pairs) - len(identified)
     for row, person in pairs:
-        cell = "".join(row.cells[position : position + 1])
-        if not (value := _read_headed_id(cell).lower().lstrip("0")):
-            continue
-        other = by_value.setdefault(value, person)
-        if not _is_same(person, other):
-            return row.line, f"someone else has {quote(cell)} on line {other.line}"
-        for identifier in filter(None, (person.email, person.login)):
-            first, line = by_identifier.setdefault(identifier, (value, row.line))
-            if first != value:
-                return row.line, f"{quote(identifier)} has another ID on line {line}"
-    return None
+        if identified and not person.is_identified:
+            is_partial = has_full_names and " " not in person.name
+            is_rare = count <= max(len(identified), _SUBHEADINGS)
+            if is_rare and is_partial and layout and layout.has_other_data(row):
+                roster.skip(row, f"unlike the other rows, it has no {lacked}", "if it is a person, add one")
+                continue
+            if count <= len(identified):
+                text = f"{quote(person.name)} gets an account, but has no {lacked}, unlike the other rows"
+                roster.warnings.append(
+                    (row.line, f"{text}; add one, or delete the row if it is not a person")
+                )
+        yield row, person
 
 
-def _read_headed_id(cell: str) -> str:
-    number = cell.removesuffix(".0")  # an export may write integers as floats
-    return number if HEADED_ID_RE.fullmatch(number) else ""
-
-
-def _read_columns(row: Row, roles: Mapping[int, str], width: int, ids: Sequence[int]) -> Person | None:
-    """Read a row below a header. `ids` are the positions of the ID columns that have one value per person."""
-    if any(row.cells[width:]):
-        raise RosterError(row.line, "this row has more cells than the header: quote cells that have commas")
-    cells = [(roles.get(position), cell) for position, cell in enumerate(row.cells) if cell]
-    values = dict(reversed(cells))  # the first column of each role
-    parts = {"given", "family"} if {"given", "family"} <= values.keys() else {"given", "name", "family"}
-    name = " ".join(values[role] for role in ("given", "name", "family") if role in parts & values.keys())
-    if name in _CANVAS_ROWS or not values.keys() - {None}:
-        return None
-    known = [values.get(role, "") for role in ("email", "login", "name")]
-    addresses = (EMAIL_RE.search(cell) for cell in (known if "email" in roles.values() else row.cells))
-    email = next((match[0] for match in addresses if match), "")
-    if "@" in values.get("email", "") and not EMAIL_RE.search(values["email"]):
-        raise RosterError(row.line, f"expected an e-mail address, not {quote(values['email'])}")
-    numbers = [cell for role, cell in cells if role == "id" and ID_RE.fullmatch(cell)]
-    numbers += [_read_headed_id(cell) for position, cell in enumerate(row.cells) if position in ids]
-    return _build_person(
-        row,
-        # In the file's order, so that a header changes no account name.
-        " ".join(cell for role, cell in cells if role in parts and cell == values[role]),
-        name=_remove_addresses(name),
-        email=email,
-        login="" if _NO_LOGIN_RE.fullmatch(values.get("login", "")) else values["login"],
-        number=next(filter(None, numbers), ""),
-    )
-
-
-def _read_cells(row: Row, *, is_one_column: bool) -> Person | None:
-    """Read a row whose columns are unknown."""
+def _read_cells(row: Row, header: Row | None) -> Person:
+    """Read a row whose columns are unknown, or that is below a header with one column."""
     addresses = {address.lower() for cell in row.cells for address in EMAIL_RE.findall(cell)}
     if len(addresses) > 1:
-        raise RosterError(row.line, "found several e-mail addresses: put each person on a separate line")
+        advice = f"put each person on a separate line, or {NAME_THE_COLUMNS}"
+        raise RosterError(row.line, f"found several e-mail addresses: {advice}")
     texts = _list_texts(row)
-    name = ", ".join(texts) if is_one_column else " ".join(texts[:2])
+    names = [*texts] if header else [*texts][:2]
+    name = (", " if header else " ").join(texts[position] for position in names)
     number = next(filter(ID_RE.fullmatch, row.cells), "")
     if not (name or addresses or number):
         raise RosterError(row.line, f"expected a name or e-mail address, not {quote(row.filled[0])}")
-    return _build_person(row, name, name=name, email="".join(addresses), number=number)
-
-
-def _list_texts(row: Row) -> list[str]:
-    """Return a row's cells without addresses, numbers and dates."""
-    texts = (_LIST_MARK_RE.sub("", _remove_addresses(cell)) for cell in row.cells)
-    return [text for text in texts if re.search(r"[^\d\s.,:/%-]", text) and not ID_RE.fullmatch(text)]
-
-
-def _remove_addresses(text: str) -> str:
-    return re.sub(rf"[<(]?(mailto:)?{EMAIL_RE.pattern}[>)]?", "", text).strip(" ,;")
-
-
-def _build_person(row: Row, words: str, *, name: str, email: str, number: str, login: str = "") -> Person:
-    email, login = email.lower(), login.lower()
-    # systemd creates accounts in bulk, but rejects names with dots.
-    sources = (
-        re.sub(r"[^\w\s.,+-]", "", fold(text)) for text in (login, email.partition("@")[0], words, number)
+    columns = (
+        header.filled
+        if header
+        else [
+            str(position + 1)
+            for position, cell in enumerate(row.cells)
+            if position in names or EMAIL_RE.search(cell) or (cell and cell == number)
+        ]
     )
-    candidates = ("-".join(re.findall("[a-z0-9_]+", text)) for text in sources)
-    user = next(
-        filter(None, candidates), f"user-{hashlib.sha256((email or login or words).encode()).hexdigest()[:6]}"
-    )
-    user = (user if user[0].isalpha() else f"u{user}")[:_MAX_USER].rstrip("-")
-    # Spreadsheets drop leading zeros.
-    return Person(
-        user=user, name=name, email=email, login=login, id=number.lower().lstrip("0"), line=row.line
-    )
+    person = build_person(row, name, name=name, email="".join(addresses), number=number)
+    return replace(person, columns=tuple(columns))
 
 
-def _is_identified(person: Person) -> bool:
-    return bool(person.email or person.login or person.id)
+def _list_texts(row: Row) -> dict[int, str]:
+    """Return a row's cells without addresses, numbers and dates, by position."""
+    texts = enumerate(_LIST_MARK_RE.sub("", remove_addresses(cell)) for cell in row.cells)
+    return {at: text for at, text in texts if re.search(r"[^\d\s.,:/%-]", text) and not ID_RE.fullmatch(text)}
 
 
-def _find_titles(pairs: Sequence[tuple[Row, Person]], *, has_header: bool) -> Iterator[int]:
+def _find_titles(pairs: _Pairs, *, has_header: bool) -> Iterator[int]:
     """Yield the lines of titles and totals. Patterns that most rows have, as in "Team 12", do not count."""
     names = {person.name for _, person in pairs}
     marked = [
@@ -251,21 +232,28 @@ def _find_titles(pairs: Sequence[tuple[Row, Person]], *, has_header: bool) -> It
         or (index == 0 and not has_header and len(row.filled) == 1 and _SUBJECT_RE.search(person.name))
     ]
     if 2 * len(marked) <= len(pairs) or len(marked) < len(pairs) <= _FEW_ROWS:
-        yield from (person.line for person in marked if not _is_identified(person) or ":" in person.name)
-    if has_header or len(pairs) < 2:  # noqa: PLR2004 - a title and a person
-        return
+        yield from (person.line for person in marked if not person.is_identified or ":" in person.name)
+    if not has_header and pairs[1:]:
+        yield from _find_unknown_header(pairs, marked)
+
+
+def _find_unknown_header(pairs: _Pairs, marked: Sequence[Person]) -> Iterator[int]:
+    """Yield the lines of a title and a header in an unknown language, which differ from the rows below."""
     (row, person), rest = pairs[0], pairs[1:]
-    if _is_identified(person) or person in marked:
+    if person.is_identified:
         return
-    if len(row.filled) > 1:
-        if all(other.email for _, other in rest) and len(row.filled) >= len(rest[0][0].filled):
-            yield row.line  # a header in an unknown language
+    if len(row.filled) > 1 and person not in marked:
+        if all(other.is_identified for _, other in rest) and len(row.filled) >= len(rest[0][0].filled):
+            yield row.line
     elif all(len(other.filled) > 1 for other, _ in rest):
-        has_split_names = all(_list_texts(other)[1:] for other, _ in rest)
-        if len(row.cells) > 1 and rest[0][0].line == row.line + 1 and not has_split_names:
-            problem = f"cannot tell whether {quote(person.name)} is a title or a person: {_ADD_HEADER}"
-            raise RosterError(row.line, problem)
-        yield row.line
+        if person not in marked:
+            has_split_names = all(len(_list_texts(other)) > 1 for other, _ in rest)
+            if len(row.cells) > 1 and rest[0][0].line == row.line + 1 and not has_split_names:
+                problem = f"cannot tell whether {quote(person.name)} is a title or a person: {_ADD_HEADER}"
+                raise RosterError(row.line, problem)
+            yield row.line
+        if rest[1:]:
+            yield from _find_unknown_header(rest, ())
 
 
 def _is_first_row_a_title(name: str, names: set[str]) -> bool:
@@ -276,60 +264,68 @@ def _is_first_row_a_title(name: str, names: set[str]) -> bool:
     return not numbered and bool(_TITLE_RE.search(name))
 
 
-def _check_cells(pairs: Sequence[tuple[Row, Person]]) -> None:
+def _check_cells(pairs: _Pairs) -> None:
     """Reject rows that may hold more than a name, if there is no header to tell."""
-    nameless = [(row, _list_texts(row)) for row, person in pairs if not person.email]
+    nameless = [(row, [*_list_texts(row).values()]) for row, person in pairs if not person.email]
     has_full_names = all(" " in texts[0] for _, texts in nameless if texts)
     for row, texts in nameless:
         if texts[2:] or (texts[1:] and (has_full_names or len(pairs) == 1)):
             problem = f"cannot tell which cells are the name: put one person on each line, and {_ADD_HEADER}"
+            problem += f", or {NAME_THE_COLUMNS}"
             raise RosterError(row.line, problem)
 
 
-def _check_first_row(pairs: Sequence[tuple[Row, Person]]) -> Iterator[tuple[int, str]]:
+def _check_first_row(pairs: _Pairs) -> Iterator[tuple[int, str]]:
     """Yield a warning if the first row may be a title."""
     lines = [row.line for row, _ in pairs[:3]]
-    if lines[2:] and lines[0] + 1 < lines[1] == lines[2] - 1 and not _is_identified(first := pairs[0][1]):
+    if lines[2:] and lines[0] + 1 < lines[1] == lines[2] - 1 and not (first := pairs[0][1]).is_identified:
         yield first.line, f"{quote(first.name)} gets an account; if it is a title, begin the line with #"
 
 
-def _check_person(person: Person) -> Person:
+def _check_person(person: Person, roster: Roster) -> None:
     texts = (person.name, person.email, person.login)
     if max(map(len, texts)) > _MAX_NAME or re.search(r"[\0-\x1f\x7f-\x9f]", "".join(texts)):
         raise RosterError(person.line, f"expected a name, not {quote(''.join(texts))}")
-    if not _is_identified(person) and not any(map(str.isalpha, person.name)):
+    if not person.is_identified and not any(map(str.isalpha, person.name)):
         problem = f"expected a name, not {quote(person.name)}; if letters were lost, export the file as UTF-8"
         raise RosterError(person.line, problem)
-    return person
+    if _LOST_LETTER_RE.search(person.name) or _SYMBOL_RE.search(person.name):
+        text = f"{quote(person.name)} seems to be garbled: correct it, or export the roster again as UTF-8"
+        roster.warnings.append((person.line, text))
 
 
-def _merge_duplicates(people: Sequence[Person], roster: Roster) -> None:
+def _check_code_page(people: Sequence[Person], code_page: str) -> Iterator[tuple[int, str]]:
+    """Reject a name with a symbol in it, and yield a warning if a word's letters fit no Western language."""
+    for person in sorted(people, key=lambda person: person.line):
+        text = f"in {code_page}, this name is {quote(person.name)}"
+        if _SYMBOL_RE.search(person.name):
+            raise RosterError(person.line, f"{text}; the file has another encoding: open it, and {SAVE_AS}")
+        words = [{*re.findall(r"[^\x00-\x7fªº]", word)} for word in re.findall(r"\w+", person.name.lower())]
+        if not all(any(map(letters.issubset, _WESTERN_ALPHABETS)) for letters in words):
+            yield person.line, f"{text}; if that is wrong, open the file, and {SAVE_AS}"
+
+
+def _merge_duplicates(pairs: _Pairs, roster: Roster) -> None:
     """Add each person once. Namesakes are different people if an identifier tells them apart."""
     seen: dict[tuple[str, str], Person] = {}
-    for person in people:
-        keys = [(kind, getattr(person, kind)) for kind in _IDENTIFIERS if getattr(person, kind)]
+    for row, person in pairs:
+        keys = [(kind, getattr(person, kind)) for kind in IDENTIFIERS if getattr(person, kind)]
         name = ("name", person.name.casefold())
         if found := next((key for key in keys if key in seen), None):
-            _check_same(person, seen[found], _IDENTIFIERS[found[0]])
-        elif person.name and name in seen and not (keys and _is_identified(seen[name])):
+            _check_same(person, seen[found], IDENTIFIERS[found[0]])
+            roster.skip(row, f"it repeats line {seen[found].line}")
+        elif person.name and name in seen and not (keys and seen[name].is_identified):
             text = f"{quote(person.name)} is also on line {seen[name].line}"
-            if keys or _is_identified(seen[name]):
+            if keys or seen[name].is_identified:
                 raise RosterError(person.line, f"{text}: delete one row, or give each an e-mail address")
-            roster.warnings.append((person.line, f"{text}; for two accounts, add their e-mail addresses"))
+            advice = "for two accounts, add their e-mail addresses or IDs"
+            roster.skip(row, f"this name is also on line {seen[name].line}", advice)
         else:
             seen |= dict.fromkeys([*keys, name], person)
             roster.people.append(person)
 
 
-def _is_same(person: Person, other: Person) -> bool:
-    def list_words(text: str) -> list[str]:
-        return sorted(re.findall(r"\w+", fold(text)))
-
-    pairs = [(getattr(person, kind), getattr(other, kind)) for kind in ("name", *_IDENTIFIERS)]
-    return all(list_words(ours) == list_words(theirs) for ours, theirs in pairs if ours and theirs)
-
-
 def _check_same(person: Person, other: Person, shared: str) -> None:
-    if not _is_same(person, other):
+    if not person.may_be(other):
         problem = f"line {other.line} has the same {shared}, but differs otherwise"
         raise RosterError(person.line, f"{problem}: correct one row, or the column's heading")

@@ -8,11 +8,12 @@ import re
 import unicodedata
 from typing import NamedTuple
 
+SAVE_AS = 'save it as "CSV UTF-8"'
+
 _SEPARATORS = "\t;|,"  # commas come last, because they also occur in "Lovelace, Ada"
-_WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
-_SAVE_AS = 'save it as "CSV UTF-8"'
+_DOCUMENT_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
 _OTHER_CODE_PAGE_RE = re.compile(rb"[\x80-\xff]{4}")  # no Western European name has such a run
-_COMMENT_RE = re.compile(r"(?!.*[\t;,]#$)# *[^\s,;|]")  # Brightspace begins IDs, and ends rows, with "#"
+_COMMENT_RE = re.compile(r"(?!.*[\t;,]#\t*$)# *[^\s,;|]")  # Brightspace begins IDs, and ends rows, with "#"
 _INVISIBLE_RE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 
 
@@ -34,21 +35,44 @@ class Row(NamedTuple):
     def filled(self) -> list[str]:
         return [*filter(None, self.cells)]
 
+    @property
+    def text(self) -> str:
+        return " ".join(self.filled)
+
+    def get(self, position: int | None) -> str:
+        """Return a cell, which is empty if there is no such column."""
+        return "" if position is None else "".join(self.cells[position : position + 1])
+
+
+class Table(NamedTuple):
+    rows: list[Row]
+    comments: list[Row]
+
 
 def decode_roster(data: bytes) -> str:
     """Decode UTF-8, UTF-16, Windows-1252, or the Mac Roman of Excel's "CSV (Macintosh)"."""
-    if data.startswith(_WORKBOOK_SIGNATURES):
-        raise RosterError(0, f"this is not a text file: open it in a spreadsheet program, and {_SAVE_AS}")
+    if data.startswith(_DOCUMENT_SIGNATURES):
+        raise RosterError(0, f"this is not a text file: open it in a spreadsheet program, and {SAVE_AS}")
     has_mark = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     if has_mark or b"\0" in data:
         order = "-be" if data[::2].count(0) > data[1::2].count(0) else "-le"
         try:
             return data.decode("utf-16" if has_mark else f"utf-16{order}")
         except UnicodeError:
-            raise RosterError(0, f"unknown encoding: {_SAVE_AS}") from None
-    fallback = "cp1252" if b"\n" in data or b"\r" not in data else "mac-roman"
+            raise RosterError(0, f"unknown encoding: {SAVE_AS}") from None
+    fallback = guess_code_page(data) or "utf-8"
     # Line by line, because a late student may have been added with another program.
     return "\n".join(_decode_line(number, line, fallback) for number, line in enumerate(data.splitlines(), 1))
+
+
+def guess_code_page(data: bytes) -> str:
+    """Return the encoding to assume for a text that is not Unicode, and otherwise an empty string."""
+    try:
+        data.decode()
+    except UnicodeError:
+        if b"\0" not in data:
+            return "Windows-1252" if b"\n" in data or b"\r" not in data else "MacRoman"
+    return ""
 
 
 def _decode_line(number: int, line: bytes, fallback: str) -> str:
@@ -57,16 +81,22 @@ def _decode_line(number: int, line: bytes, fallback: str) -> str:
             return line.decode(encoding)
         except UnicodeError:
             continue
-    raise RosterError(number, f"expected UTF-8, UTF-16 or Windows-1252: open the file, and {_SAVE_AS}")
+    raise RosterError(number, f"expected UTF-8, UTF-16 or Windows-1252: open the file, and {SAVE_AS}")
 
 
-def split_rows(text: str) -> list[Row]:
+def split_table(text: str, separator: str = "") -> Table:
     """Split a table at the separator that most of its rows have. Lines that begin with ``#`` are comments."""
     lines = re.split(r"\r\n|\r|\n", _INVISIBLE_RE.sub("", text))
     declared = re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)  # Excel's convention
-    lines = ["" if _COMMENT_RE.match(line) else line for line in lines]
+    comments = {number: line for number, line in enumerate(lines, 1) if _COMMENT_RE.match(line)}
     if declared:
-        return _split(["", *lines[1:]], declared[1])
+        comments, separator = {1: lines[0], **comments}, declared[1]
+    lines = ["" if number in comments else line for number, line in enumerate(lines, 1)]
+    rows = _split(lines, separator) if separator else _split_at_best_separator(lines)
+    return Table(rows, [Row(number, (" ".join(line.split()),)) for number, line in comments.items()])
+
+
+def _split_at_best_separator(lines: list[str]) -> list[Row]:
     present = [separator for separator in _SEPARATORS if any(separator in line for line in lines)]
     for separator in present:
         rows = _split(lines, separator)
@@ -80,7 +110,8 @@ def _split(lines: list[str], separator: str) -> list[Row]:
     rows, number = [], 1
     try:
         for cells in reader:
-            if any(_spans_rows(cell, separator) for cell in cells):
+            spanned = lines[number - 1 : reader.line_num]
+            if any(_spans_rows(cell, separator) for cell in cells) or _has_stray_quote(spanned, separator):
                 raise RosterError(number, "a quotation mark is not closed")
             rows.append(Row(number, tuple(map(_clean, cells))))
             number = reader.line_num + 1
@@ -92,6 +123,16 @@ def _split(lines: list[str], separator: str) -> list[Row]:
 def _spans_rows(cell: str, separator: str) -> bool:
     """A cell may have several lines, but one that runs to the end of the file has swallowed other rows."""
     return cell.endswith("\n") and (separator in cell or cell.count("\n") > 1)
+
+
+def _has_stray_quote(lines: list[str], separator: str) -> bool:
+    """Return whether a row has several lines only because the quote that opens a later cell closed one."""
+    try:
+        if lines[1:]:
+            next(csv.reader(lines, delimiter=separator, skipinitialspace=True, strict=True))
+    except csv.Error:
+        return True
+    return False
 
 
 def _clean(cell: str) -> str:

@@ -20,7 +20,7 @@ import json
 import os
 import pwd
 import sys
-from collections.abc import Container, Iterator
+from collections.abc import Callable, Container, Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -155,7 +155,7 @@ def recover_entries(
 
 
 def select_details(person: Entry) -> Entry:
-    return {key: value for key, value in person.items() if key not in ("user", "words")}
+    return {key: value for key, value in person.items() if key not in ("user", "words", "spare")}
 
 
 def find_reused_uids(earlier: dict[str, Entry], entries: dict[str, Entry]) -> Iterator[str]:
@@ -250,7 +250,7 @@ class Allocator:
         return home.uid if is_guest or not (holder or name in self._local) else None
 
 
-def add(people: list[Entry], allocator: Allocator) -> Iterator[tuple[str, Entry]]:
+def add(people: list[Entry], allocate: Callable[[str, Entry], int | None]) -> Iterator[tuple[str, Entry]]:
     """Yield an account for each person. The result does not depend on the roster's order."""
     people = sorted(people, key=lambda person: ("login" not in person, json.dumps(person, sort_keys=True)))
     for number in itertools.count(1):
@@ -258,7 +258,7 @@ def add(people: list[Entry], allocator: Allocator) -> Iterator[tuple[str, Entry]
         for person in people:
             separator = "-" if person["user"][-1].isdigit() else ""
             name = f"{person['user']}{separator}{number}" if number > 1 else person["user"]
-            if uid := allocator.allocate(name, person):
+            if uid := allocate(name, person):
                 yield name, {**person, "uid": uid}
             else:
                 waiting.append(person)
@@ -349,7 +349,7 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     matcher = Matcher(entries, cluster)
     known, new = matcher.match(people)
     allocator = Allocator(entries, new, request, survey)
-    added = dict(add(new, allocator))
+    added = dict(add(new, allocator.allocate))
     notices = [
         f"The name {person['user']} is taken, so {person.get('name') or person.get('email', 'the guest')} "
         f"has the account {name}."

@@ -7,6 +7,8 @@ In doubt, a person gets a new account. That can be undone, whereas showing them 
 from __future__ import annotations
 
 import difflib
+import functools
+import hashlib
 import re
 import sys
 import unicodedata
@@ -17,6 +19,7 @@ from typing import Any, Dict  # noqa: UP035 - for an alias in Python 3.8
 Entry = Dict[str, Any]  # noqa: UP006
 
 IDENTIFIERS = ("login", "email", "id")
+ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for Windows-1252
 SIMILARITY = 0.8  # "Jon" resembles "John", but "Jane" does not
 
 
@@ -24,6 +27,28 @@ def simplify(name: str) -> str:
     """Return a name without its accents, punctuation and order of words."""
     letters = (char for char in unicodedata.normalize("NFKD", name) if not unicodedata.combining(char))
     return " ".join(sorted(re.findall(r"\w+", "".join(letters).casefold())))
+
+
+def digest(identifier: str) -> str:
+    """Return a stand-in for a cell that may be someone else's, such as a tutor's address."""
+    return hashlib.sha256(identifier.lower().lstrip("0").encode()).hexdigest()[:12]
+
+
+@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def list_misreadings(name: str) -> set[str]:
+    texts = {name.encode(encoding, "replace").decode("cp1252", "replace") for encoding in ENCODINGS}
+    return {text for text in texts if text != name and "?" not in text}
+
+
+def is_reread(person: Entry, entry: Entry) -> bool:
+    """Return whether an entry comes from the person's row, but from other columns or in another encoding."""
+    name = person.get("name", "")
+    is_garbled = entry.get("name") in list_misreadings(name)
+    if not (is_garbled or ("spare" in person and name == entry.get("name"))):
+        return False
+    cells = {*person.get("spare", "").split(), *(digest(person[key]) for key in IDENTIFIERS if key in person)}
+    known = {digest(entry[key]) for key in IDENTIFIERS if key in entry}
+    return known <= cells and (is_garbled or bool(known))
 
 
 def compare_words(first: str, second: str) -> list[bool]:
@@ -122,6 +147,8 @@ class Matcher:
                 and self._is_plausible(person, name)
             )
 
+        # This comes first, because the address in a student's entry may be a classmate's.
+        yield lambda person, name: name in current and is_reread(person, entries[name])
         yield has_same("login")
         # Someone who got a second account after a change of address can ask for the first, if it is free.
         yield (

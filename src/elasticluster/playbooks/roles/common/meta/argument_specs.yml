@@ -25,6 +25,13 @@ argument_specs:
             Accounts whose names and UIDs are assigned for you: a count, names in brackets, or the path of a roster, relative to
             the configuration file. Removing a guest locks the account.
           - By default none.
+      common_guest_columns:
+        type: dict
+        default: {}
+        description:
+          - >-
+            The roster's columns, by heading or number, such as C({name: Student, email: 3}). The keys are C(name), C(first_name),
+            C(last_name), C(email), C(username) and C(id). The others are detected.
       common_user_memory:
         type: str
         default: ""
