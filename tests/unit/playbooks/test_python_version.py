@@ -26,7 +26,9 @@ NOT_STANDALONE = (  # Ansible modules, packages, and a file that JupyterHub exec
     "library/*.py",
     "slurm/files/pbs/*.py",
     "elasticluster_hub/*.py",
+    "elasticluster_server/*.py",
     "jupyterhub_config.py",
+    "start_server.py",
 )
 SCRIPTS = [path for path in PROGRAMS if not any(map(path.match, NOT_STANDALONE))]
 NEWER_METHODS = {"removeprefix", "removesuffix", "is_relative_to", "with_stem", "total", "pairwise"}

@@ -11,7 +11,7 @@ test_all_problems_are_reported:
 
   - kind ''compute'' has no groups
 
-  - unknown group ''abc''; available groups: ansible, apptainer, conda, condor_master, condor_worker, cuda, ganglia_master, ganglia_monitor, glusterfs_client, glusterfs_server, gridengine_master, gridengine_submit, gridengine_worker, hadoop_datanode, hadoop_jobtracker, hadoop_namenode, hadoop_tasktracker, hpc, ipython_controller, ipython_engine, jupyterhub, mdce_master, mdce_worker, nfs_server, pbspro_client, pbspro_master, pbspro_worker, prometheus_node, prometheus_server, pvfs2_client, pvfs2_data, pvfs2_meta, r, slurm_master, slurm_pbs, slurm_submit, slurm_worker, spark_master, spark_worker
+  - unknown group ''abc''; available groups: ansible, apptainer, conda, condor_master, condor_worker, cuda, ganglia_master, ganglia_monitor, glusterfs_client, glusterfs_server, gridengine_master, gridengine_submit, gridengine_worker, hadoop_datanode, hadoop_jobtracker, hadoop_namenode, hadoop_tasktracker, hpc, ipython_controller, ipython_engine, jupyterhub, jupyterhub_worker, mdce_master, mdce_worker, nfs_server, pbspro_client, pbspro_master, pbspro_worker, prometheus_node, prometheus_server, pvfs2_client, pvfs2_data, pvfs2_meta, r, slurm_master, slurm_pbs, slurm_submit, slurm_worker, spark_master, spark_worker
 
   - variable ''slurm_mip'' (kind frontend, compute): unknown variable; did you mean ''slurm_mpi''?'
 test_glusterfs_clients_without_a_server_are_rejected:

@@ -4,11 +4,14 @@
 from __future__ import annotations
 
 import contextlib
+import re
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from elasticluster._node.limits.notebooks import find_last_action, query_kernels, report_notebooks
 from elasticluster.playbooks.nodelib import map_parallel
+
+SERVER_RE = re.compile(rb"/(jupyterhub/start_server\.py|jupyterhub-singleuser)\0")  # the latter is from 2.1
 
 
 def list_servers() -> dict[str, str]:
@@ -16,7 +19,7 @@ def list_servers() -> dict[str, str]:
     servers = {}
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError, KeyError):  # it has exited, or the hub has not started it
-            if b"/jupyterhub-singleuser\0" in (process / "cmdline").read_bytes():
+            if SERVER_RE.search((process / "cmdline").read_bytes()):
                 entries = (process / "environ").read_text(errors="replace").split("\0")
                 variables = dict(entry.split("=", 1) for entry in entries if "=" in entry)
                 servers[variables["JUPYTERHUB_SERVICE_URL"]] = variables["JUPYTERHUB_API_TOKEN"]

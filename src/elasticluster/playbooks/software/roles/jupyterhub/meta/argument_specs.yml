@@ -7,13 +7,22 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Python packages for the default kernel and JupyterLab, such as C(numpy).
+        description: Python packages for the default kernel, JupyterLab and the C(jupyterhub_worker) nodes, such as C(numpy).
       jupyterhub_index_url:
         type: str
         default: ""
         description:
           - URL of the Python package index.
           - By default PyPI.
+      jupyterhub_default_kernel:
+        type: str
+        choices: [hub, conda]
+        default: hub
+        description: Which Python the default kernel and the users' shells get. C(conda) needs that group, with the package C(ipykernel).
+      jupyterhub_idle_minutes:
+        type: int
+        default: 0
+        description: Minutes after which an idle notebook server stops, or 0 for never.
       jupyterhub_https:
         type: bool
         default: false

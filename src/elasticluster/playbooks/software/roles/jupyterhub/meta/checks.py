@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - ElastiCluster loads this file by path
-"""Validation of the HTTPS settings before any instance is created."""
+"""Validation of the hub's settings before any instance is created."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ _RULES = {
     "jupyterhub_acme_email": (r"[^\s@{}]+@[^\s@{}]+", "an e-mail address"),
     **dict.fromkeys(_FILES, (r"~?/.*", "an absolute path")),
 }
+_WORKER_SETTINGS = ("jupyterhub_default_kernel", "jupyterhub_index_url")
 _OWN_PORTS = (22, 8000, 8001, 8002)
 _PORTS = range(1, 65536)
 
@@ -26,12 +27,25 @@ def variable_problem(name: str, value: Any) -> str:
     """Return an error message if a role variable has an invalid value."""
     if name == "jupyterhub_https_port" and (value not in _PORTS or value in _OWN_PORTS):
         return "expected a port such as 443; SSH and the hub itself use 22 and 8000-8002"
+    if name == "jupyterhub_idle_minutes" and isinstance(value, int) and value < 0:
+        return "expected a number of minutes, or 0 to keep idle servers running"
     if name not in _RULES or "{{" in str(value) or (not value and name != "jupyterhub_acme_directory"):
         return ""
     pattern, expected = _RULES[name]
     if not re.fullmatch(pattern, str(value)):
         return f"expected {expected}"
     return f"file '{value}' not found" if name in _FILES and not Path(value).expanduser().is_file() else ""
+
+
+def variable_warning(name: str, value: Any, cluster: Any) -> str:
+    """Return a warning if the workers lack a setting that they need to have the hub's Python."""
+    is_needed = name in _WORKER_SETTINGS or (name == "jupyterhub_packages" and "://" in str(value))
+    if not (is_needed and "jupyterhub" in cluster.groups[cluster.kind]):
+        return ""
+    for kind, groups in cluster.groups.items():
+        if "jupyterhub_worker" in groups and not cluster.variables[kind].get(name):
+            return f"the '{kind}' nodes need it too, to have the same Python; set global_var_{name} instead"
+    return ""
 
 
 def cluster_problem(_sizes: dict[str, int], variables: dict[str, Any]) -> str:

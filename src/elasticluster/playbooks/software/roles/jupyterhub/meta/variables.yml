@@ -1,8 +1,10 @@
 ---
-conda_micromamba: {}
-conda_mirror: {}
-jupyterhub_acme_*: {requires: [jupyterhub_https, jupyterhub_domain], unless: [jupyterhub_certificate]}
-jupyterhub_certificate: &https {requires: [jupyterhub_https]}
+conda_micromamba: &hub {groups: [jupyterhub]}
+conda_mirror: *hub
+jupyterhub_acme_*: {groups: [jupyterhub], requires: [jupyterhub_https, jupyterhub_domain], unless: [jupyterhub_certificate]}
+jupyterhub_certificate: &https {groups: [jupyterhub], requires: [jupyterhub_https]}
 jupyterhub_domain: *https
+jupyterhub_https: *hub
 jupyterhub_https_port: *https
+jupyterhub_idle_minutes: *hub
 jupyterhub_key_file: *https

@@ -1,80 +1,36 @@
 ---
+- name: Install JupyterHub
+  ansible.builtin.include_tasks: install.yml
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_is_due
+
+- name: List the hub's package versions for the workers
+  elasticluster_script:
+    name: list_versions.py
+    args: ["{{ jupyterhub_prefix }}"]
+  register: jupyterhub_versions
+  changed_when: false
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_has_workers
+
+- name: Install the hub's packages on the workers
+  ansible.builtin.include_tasks: install.yml
+  vars:
+    jupyterhub_pins: >-
+      {{ elasticluster.members.jupyterhub | select("in", ansible_play_hosts + elasticluster_peers | default([]))
+         | map("extract", hostvars) | map(attribute="jupyterhub_versions.stdout", default="") | select | first | default("") }}
+  when:
+    - not jupyterhub_is_hub
+    - jupyterhub_is_due
+
+- name: Offer the packages to the users
+  ansible.builtin.include_tasks: python.yml
+  when: jupyterhub_is_due
+
 - name: Set up JupyterHub
-  when: "'elasticluster_set_up' not in group_names"
-  block:
-    - name: Install JupyterHub
-      ansible.builtin.include_tasks: install.yml
-
-    - name: Generate JupyterHub passwords
-      elasticluster_script:
-        name: passwords.py
-        args:
-          - update
-          - "{{ elasticluster.uuid }}"
-          - "{{ elasticluster.nodes[inventory_hostname].memory_mb | default(0) | int }}"
-          - "{{ jupyterhub_users }}"
-        json: true
-
-    - name: Offer the conda environment as a kernel # if it has ipykernel
-      elasticluster_script:
-        cmd: >-
-          [ -e "$1/kernel.json" ] || ! conda-run python -c 'import ipykernel' ||
-          { mkdir -p "$1" && printf %s "$2" >"$1/kernel.json" && echo changed; }
-        args: [/usr/local/share/jupyter/kernels/conda, "{{ jupyterhub_kernel | to_json }}"]
-      vars:
-        jupyterhub_kernel:
-          argv: [/usr/local/bin/conda-run, python, -m, ipykernel_launcher, -f, "{connection_file}"]
-          display_name: Python (conda)
-          language: python
-      register: jupyterhub_kernel_added
-      changed_when: jupyterhub_kernel_added.stdout == "changed"
-
-    - name: Install the modules that configure JupyterHub
-      elasticluster_files:
-        files: "{{ jupyterhub_module_files | from_yaml }}"
-      vars:
-        jupyterhub_module_files: |
-          {% for name in jupyterhub_modules %}
-          - path: /etc/jupyterhub/{{ name }}
-            content: {{ lookup('ansible.builtin.file', name) | to_json }}
-            ignore_comments: true
-          {% endfor %}
-
-    - name: Write the JupyterHub configuration
-      elasticluster_files:
-        files:
-          - path: /etc/jupyterhub/settings.json
-            content: "{{ jupyterhub_settings | to_nice_json }}"
-          - path: /etc/jupyterhub/jupyterhub_config.py
-            content: "{{ lookup('ansible.builtin.file', 'jupyterhub_config.py') }}"
-            ignore_comments: true
-          - path: /etc/systemd/system/jupyterhub.service
-            content: "{{ lookup('ansible.builtin.template', 'jupyterhub.service.j2') }}"
-            ignore_comments: true
-          - path: /usr/bin/jupyterhub-password # on Enterprise Linux, sudo does not search /usr/local/bin
-            mode: "0755"
-            content: |
-              #!/bin/sh
-              # Written by ElastiCluster: do not edit here. Prints your password or, with sudo, that of the given user.
-              exec cat "/etc/jupyterhub/passwords/${1:-$(id -un)}"
-
-    - name: Start JupyterHub
-      elasticluster_service:
-        name: jupyterhub
-        files: >-
-          {{ (["jupyterhub_config.py", "settings.json"] + jupyterhub_modules) | map("regex_replace", "^", "/etc/jupyterhub/")
-             + ["/etc/systemd/system/jupyterhub.service"] }}
-        ready: "{{ jupyterhub_probe }}"
-        timeout: 600
-
-    - name: Serve JupyterHub over HTTPS
-      ansible.builtin.include_tasks: https.yml
-      when: jupyterhub_https | bool
-
-    - name: Stop serving JupyterHub over HTTPS
-      elasticluster_script:
-        cmd: '[ ! -e "$2" ] || { systemctl disable --now --quiet "${2##*/}" && rm -rf "$1" "$2" && echo changed; }'
-        args: ["{{ jupyterhub_https_directory }}", /etc/systemd/system/jupyterhub-https.service]
-      register: jupyterhub_closed
-      changed_when: jupyterhub_closed.stdout == "changed"
-      when: not jupyterhub_https | bool
+  ansible.builtin.include_tasks: hub.yml
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_is_due

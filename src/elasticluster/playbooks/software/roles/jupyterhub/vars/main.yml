@@ -1,17 +1,29 @@
 ---
 jupyterhub_prefix: /opt/jupyterhub
+jupyterhub_user_prefix: /opt/jupyterhub-python # see files/class_python.py
 jupyterhub_proxy_prefix: /opt/jupyterhub-proxy
 jupyterhub_caddy_prefix: /opt/jupyterhub-caddy
 jupyterhub_python: "{{ 'python3.12' if common_system.name == 'redhat-9' else 'python3' }}"
-jupyterhub_requirements: ["jupyterhub>=5,<7", "jupyterlab>=4,<5", "jupyterhub-systemdspawner>=1.0.2,<2"]
+jupyterhub_requirements: ["jupyterhub>=5,<7", "jupyterlab>=4,<5", "jupyterhub-systemdspawner>=1.0.2,<2", "nbgitpuller>=1.2,<2"]
 jupyterhub_proxy_spec: {channels: [conda-forge], dependencies: [configurable-http-proxy>=4.6]}
 jupyterhub_caddy_spec: {channels: [conda-forge], dependencies: ["caddy>=2.10,<3"]}
+jupyterhub_is_hub: "{{ 'jupyterhub' in group_names }}"
+jupyterhub_has_workers: "{{ 'jupyterhub_worker' in elasticluster.kinds.values() | flatten }}"
+# Existing nodes take part in a resize, and in pull mode's second run, only to list their package versions.
+jupyterhub_is_due: "{{ 'elasticluster_set_up' not in group_names and elasticluster_admitting is not defined }}"
+jupyterhub_kernel_python: "{{ '/usr/local' if jupyterhub_default_kernel == 'conda' else jupyterhub_user_prefix }}/bin/python"
+jupyterhub_profile: /etc/profile.d/jupyterhub-python.sh
 jupyterhub_users: >-
   {{ ([elasticluster.nodes[inventory_hostname].image_user] + common_users | default({}) | list) | reject("eq", "root") | unique }}
 jupyterhub_modules: >- # relative to files/ here, and to /etc/jupyterhub on the node
   {{ query("ansible.builtin.fileglob", "elasticluster_hub/*.py") | map("basename") | map("regex_replace", "^", "elasticluster_hub/") | sort }}
+jupyterhub_server_modules: >-
+  {{ ["start_server.py"] + query("ansible.builtin.fileglob", "elasticluster_server/*.py")
+     | map("basename") | map("regex_replace", "^", "elasticluster_server/") | sort }}
 jupyterhub_settings: # see Settings in files/elasticluster_hub/configuration.py
   prefix: "{{ jupyterhub_prefix }}"
+  python: "{{ jupyterhub_kernel_python }}"
+  idle_minutes: "{{ jupyterhub_idle_minutes | int }}"
 jupyterhub_probe: curl --disable --silent --show-error --fail --noproxy 127.0.0.1 http://127.0.0.1:8000/hub/health
 
 jupyterhub_https_directory: /etc/jupyterhub/https # also in files/https.py

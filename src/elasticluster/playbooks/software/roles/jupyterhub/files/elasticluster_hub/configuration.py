@@ -15,9 +15,13 @@ class Settings(NamedTuple):
 
     Attributes:
         prefix: the virtual environment that has JupyterHub and JupyterLab.
+        python: the Python for the default kernel.
+        idle_minutes: how long a notebook server may be idle, or 0 for no limit.
     """
 
     prefix: str
+    python: str
+    idle_minutes: int
 
 
 def load_settings(path: Path) -> Settings:
@@ -60,6 +64,9 @@ def configure_spawner(config: Any, settings: Settings) -> None:
     config.Spawner.start_timeout = 1800  # includes the wait for a slot
     config.Spawner.http_timeout = 600
     config.Spawner.env_keep = ["LANG", "BASH_ENV", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"]
-    # Jobs submitted from a notebook inherit PATH, so the cluster's commands come first.
-    config.Spawner.environment = {"PATH": f"/usr/local/bin:/usr/bin:/bin:{settings.prefix}/bin"}
-    config.Spawner.cmd = [f"{settings.prefix}/bin/jupyterhub-singleuser"]
+    config.Spawner.environment = {  # see elasticluster_server/launcher.py
+        "PATH": "/usr/local/bin:/usr/bin:/bin",
+        "ELASTICLUSTER_PYTHON": settings.python,
+        "ELASTICLUSTER_IDLE_SECONDS": str(60 * settings.idle_minutes),
+    }
+    config.Spawner.cmd = [f"{settings.prefix}/bin/python", "-I", "/etc/jupyterhub/start_server.py"]

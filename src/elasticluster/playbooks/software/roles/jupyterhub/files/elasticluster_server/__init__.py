@@ -1,0 +1,1 @@
+"""Code that runs inside each user's notebook server. Setup installs it in ``/etc/jupyterhub``."""
