@@ -59,7 +59,7 @@ class ResetPassword(_HandoutCommand):
 
     def add_arguments(self, parser: Any) -> None:
         super().add_arguments(parser)
-        parser.add_argument("users", nargs="+", metavar="USER", help="User name, as `handout` prints it.")
+        parser.add_argument("users", nargs="+", metavar="USER", help="User name or e-mail address.")
 
     def execute(self) -> None:
         self.print_handout(reset=True)
@@ -72,7 +72,7 @@ def _print_slips(handout: Handout) -> None:
             "Name": entry.name or entry.email,
             "URL": handout.url,
             "User": entry.user,
-            "Password": entry.password,
+            "Password": entry.password or "(chosen by the user)",
             "SHA-256": handout.fingerprint and f"{handout.fingerprint} (self-signed certificate)",
         }
         slips.append("\n".join(f"{label + ':':10}{value}" for label, value in fields.items() if value))

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from ipaddress import ip_address
 from typing import Annotated
 
@@ -29,7 +29,10 @@ _HTTPS_PORT = 443
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
 class Credentials:
-    """A user's login. `name` and `email` come from the roster, and are empty for other users."""
+    """A user's login. `name` and `email` come from the roster, and are empty for other users.
+
+    `password` is empty if the user has chosen their own.
+    """
 
     user: Line
     password: Line
@@ -59,13 +62,15 @@ class _Https:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Reply:
     users: tuple[Credentials, ...]
+    addresses: Mapping[str, Line] = field(default_factory=dict)
     https: _Https | None
 
 
 def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = False) -> Handout:
     """Return the logins of `users`, after giving them new passwords if `reset` is set.
 
-    By default, all users are listed except the login user, whose password gives root access.
+    A guest can be given by their address. By default, all users are listed except the login user, whose
+    password gives root access.
 
     Raises:
         UsageError: the cluster has no JupyterHub, or a user is unknown. No password is changed then.
@@ -82,6 +87,7 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
     setup = f"To apply the template and its roster: {CommandLine('setup', handle.name)}"
     if not known:
         raise ReadinessError(f"JupyterHub is not set up on {page.node}.", hint=setup)
+    users = [reply.addresses.get(user.lower(), user) for user in users]
     if unknown := [user for user in users if user not in known]:
         raise UsageError(
             f"JupyterHub has no user {printable(format_names(unknown))}.",

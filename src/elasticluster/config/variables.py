@@ -11,7 +11,13 @@ from elasticluster.config.reader import DEFAULT, Entry, Section
 GLOBAL = "global"
 """The prefix for variables that apply to all nodes. It cannot be used as a node kind."""
 
-_ACCESS_VARIABLES = ("common_admins", "common_groups", "common_guests", "jupyterhub_https")
+_ACCESS_VARIABLES = (
+    "common_admins",
+    "common_groups",
+    "common_guests",
+    "jupyterhub_https",
+    "jupyterhub_teachers",
+)
 
 _VARIABLE_RE = re.compile(r"([A-Za-z0-9-]+)_var_(.+)", re.DOTALL)  # node kinds cannot contain underscores
 _TYPO_RE = re.compile(r"([A-Za-z0-9-]+?)[-_. ]vars?[-_. ](.+)")

@@ -16,11 +16,16 @@ MOUNTS = "/dev/sda / ext4 rw 0 0\nnas:/x /data nfs4 rw 0 0\ntmpfs /scratch tmpfs
 
 @pytest.fixture
 def log_in(tmp_path):
-    def log_in(shell="bash --norc -i", shared=("/home",), mounts="", **variables):
+    def log_in(shell="bash --norc -i", shared=("/home",), mounts="", admins=(), **variables):
         environment = jinja2.Environment()  # noqa: S701 - a shell script
         environment.filters["quote"] = shlex.quote
         template = environment.from_string((ROLES / "common/templates/banner.sh.j2").read_text())
-        script = template.render(elasticluster={"name": "lab"}, common_exported_directories=shared)
+        script = template.render(
+            elasticluster={"name": "lab", "nodes": {"frontend001": {"image_user": "login-user"}}},
+            inventory_hostname="frontend001",
+            common_admins=[*admins],
+            common_exported_directories=shared,
+        )
         script = script.replace("/var/lib/elasticluster-limits", str(tmp_path))
         (tmp_path / "banner").write_text(script.replace("/proc/mounts", str(tmp_path / "mounts")))
         (tmp_path / "mounts").write_text(mounts)
@@ -45,9 +50,19 @@ def log_in(tmp_path):
 def test_banner_lists_the_shared_directories(log_in, shell):
     text = log_in(shell, shared=("/home", "/data"), mounts=MOUNTS)
     assert "Shared between nodes: /data, /home." in text
+    assert "shares no files" in log_in(shell, shared=())
+
+
+def test_only_administrators_get_advice_that_needs_sudo(log_in, tmp_path):
+    (tmp_path / "id").write_text("#!/bin/sh\necho ada\n")
+    (tmp_path / "id").chmod(0o755)
+    path = f"{tmp_path}:{os.environ['PATH']}"
+    text = log_in(admins=["alan", "ada"], PATH=path)
     assert "global_var_common_packages" in text
     assert "elasticluster setup lab" in text
-    assert "shares no files" in log_in(shell, shared=())
+    text = log_in(admins=["alan"], PATH=path)
+    assert "ask the person who runs this cluster" in text
+    assert "sudo" not in text
 
 
 def test_login_banner_shows_the_current_spending_limits(log_in, tmp_path):

@@ -1,8 +1,12 @@
 """The hub admits the users who have a password, unless their account is locked."""
 
+import hashlib
+import json
+
 import pytest
 
-from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub import credentials
+from elasticluster.playbooks.software.roles.jupyterhub.files import passwords
+from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub import credentials, people
 
 SHADOW = """\
 ada:!*:20000::::::
@@ -37,3 +41,37 @@ def test_passwords_work_if_the_hub_cannot_read_the_accounts():
 @pytest.mark.parametrize("name", ["", "unknown", ".shadow", "./ada", "ada\0", "\ud800"])
 def test_other_names_have_no_password(name):
     assert not credentials.read_password(name)
+
+
+def test_chosen_password_is_stored_as_a_hash_and_never_printed(tmp_path, monkeypatch):
+    scrypt = hashlib.scrypt
+    monkeypatch.setattr(hashlib, "scrypt", lambda text, **options: scrypt(text, **options | {"n": 2}))
+    monkeypatch.setattr(passwords, "PASSWORDS", tmp_path)
+    credentials.store_password("ada", credentials.hash_password("caf\u00e9 au lait"))
+    stored = credentials.read_password("ada")
+    assert b"lait" not in stored
+    assert credentials.is_correct("cafe\u0301 au lait", stored)
+    for wrong in ("secret", "", "\ud800", stored.decode()):
+        assert not credentials.is_correct(wrong, stored)
+    assert [passwords.read_printable_password(name) for name in ("ada", "grace")] == ["", "secret"]
+
+
+def test_user_without_a_password_cannot_log_in_with_an_empty_one():
+    assert not credentials.is_correct("", credentials.read_password("alan"))
+
+
+@pytest.mark.parametrize(
+    ("typed", "name"),
+    [
+        ("ada", "ada"),
+        (" Ada.Lovelace@Example.edu ", "ada"),
+        ("Directory.User", "directory-user"),
+        ("ada@other.example", "ada@other-example"),
+    ],
+)
+def test_login_form_accepts_a_name_or_the_address_in_the_roster(tmp_path, monkeypatch, typed, name):
+    monkeypatch.setattr(people, "PEOPLE_FILE", tmp_path / ".people")
+    people.PEOPLE_FILE.write_text(
+        json.dumps({"addresses": {"ada.lovelace@example.edu": "ada"}, "groups": {}})
+    )
+    assert people.find_user_name(typed) == name

@@ -3,6 +3,7 @@ jupyterhub_packages: []
 jupyterhub_index_url: ""
 jupyterhub_default_kernel: hub
 jupyterhub_idle_minutes: 0
+jupyterhub_teachers: []
 jupyterhub_https: false
 jupyterhub_https_port: 443
 jupyterhub_domain: ""

@@ -3,7 +3,7 @@
 
 usage: passwords.py update CLUSTER MEMORY_MB USER...
        passwords.py list
-       passwords.py reset USER...
+       passwords.py reset USER_OR_ADDRESS...
 """
 
 from __future__ import annotations
@@ -18,9 +18,11 @@ from pathlib import Path
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
+from elasticluster.playbooks.software.roles.jupyterhub.files.people import map_addresses
 
 PASSWORDS = Path("/etc/jupyterhub/passwords")
 REVOKED = Path("/etc/jupyterhub/revoked")  # the hub ends the sessions of the users named here
+HASH_PREFIX = "scrypt:"  # marks a password that its user has chosen
 LETTERS = "abcdefghjkmnpqrstuvwxyz"  # easy to read from paper, and text to any spreadsheet
 
 
@@ -75,24 +77,31 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
     report(changed=wanted != present, elasticluster_summary={"warnings": warnings})
 
 
+def read_printable_password(user: str) -> str:
+    text = (PASSWORDS / user).read_text(errors="replace").strip()
+    return "" if text.startswith(HASH_PREFIX) else text
+
+
 def print_passwords() -> None:
     people = load(PEOPLE) or {}  # NFS denies it to root if another node serves /home
     users = [
         {
             "user": user,
-            "password": (PASSWORDS / user).read_text(errors="replace").strip(),
+            "password": read_printable_password(user),
             **{key: people.get(user, {}).get(key, "") for key in ("name", "email")},
         }
         for user in list_users()
     ]
-    report(users=users, https=describe_https())
+    report(users=users, addresses=map_addresses(list_users()), https=describe_https())
 
 
 def main(verb: str, *args: str) -> None:
     if verb == "update":
         return update(*args)
-    if verb == "reset" and {*args} <= {*list_users()}:  # otherwise, the caller reports the unknown names
-        for user in args:
+    addresses = map_addresses(list_users())
+    users = {addresses.get(name.lower(), name) for name in args}
+    if verb == "reset" and users <= {*list_users()}:  # otherwise, the caller reports the unknown names
+        for user in users:
             write_password(user)
             log_out(user)
         run("sync", "--file-system", str(PASSWORDS), timeout=120)

@@ -23,6 +23,11 @@ argument_specs:
         type: int
         default: 0
         description: Minutes after which an idle notebook server stops, or 0 for never.
+      jupyterhub_teachers:
+        type: list
+        elements: str
+        default: []
+        description: Users without C(sudo) who may list, open and stop the guests' notebook servers.
       jupyterhub_https:
         type: bool
         default: false

@@ -25,3 +25,4 @@ footprint:
 formats:
   jupyterhub_index_url: url
   jupyterhub_packages: requirements
+  jupyterhub_teachers: names

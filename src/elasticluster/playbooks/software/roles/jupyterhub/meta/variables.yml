@@ -8,3 +8,4 @@ jupyterhub_https: *hub
 jupyterhub_https_port: *https
 jupyterhub_idle_minutes: *hub
 jupyterhub_key_file: *https
+jupyterhub_teachers: *hub

@@ -9,6 +9,18 @@
       - "{{ jupyterhub_users }}"
     json: true
 
+- name: Record the addresses, students and teachers
+  elasticluster_script:
+    name: people.py
+    args: ["{{ elasticluster.uuid }}"]
+    stdin: "{{ jupyterhub_people | to_json }}"
+    json: true
+  vars:
+    jupyterhub_people:
+      users: "{{ jupyterhub_users }}"
+      teachers: "{{ jupyterhub_teachers }}"
+      admins: "{{ [elasticluster.nodes[inventory_hostname].image_user] + common_admins | default([]) }}"
+
 - name: Offer the conda environment as a kernel # if it has ipykernel
   elasticluster_script:
     cmd: >-
@@ -60,7 +72,12 @@
         content: |
           #!/bin/sh
           # Written by ElastiCluster: do not edit here. Prints your password or, with sudo, that of the given user.
-          exec cat "/etc/jupyterhub/passwords/${1:-$(id -un)}"
+          password=$(cat "/etc/jupyterhub/passwords/${1:-$(id -un)}") || exit
+          case $password in scrypt:*)
+            echo "This password was changed, and cannot be shown. 'elasticluster reset-password' generates a new one." >&2
+            exit 1 ;;
+          esac
+          printf '%s\n' "$password"
 
 - name: Start JupyterHub
   elasticluster_service:

@@ -16,10 +16,9 @@ jupyterhub_profile: /etc/profile.d/jupyterhub-python.sh
 jupyterhub_users: >-
   {{ ([elasticluster.nodes[inventory_hostname].image_user] + common_users | default({}) | list) | reject("eq", "root") | unique }}
 jupyterhub_modules: >- # relative to files/ here, and to /etc/jupyterhub on the node
-  {{ query("ansible.builtin.fileglob", "elasticluster_hub/*.py") | map("basename") | map("regex_replace", "^", "elasticluster_hub/") | sort }}
+  {{ query("ansible.builtin.fileglob", "elasticluster_hub/*.py", "elasticluster_hub/templates/*.html") | map("regex_replace", "^.*/files/", "") | sort }}
 jupyterhub_server_modules: >-
-  {{ ["start_server.py"] + query("ansible.builtin.fileglob", "elasticluster_server/*.py")
-     | map("basename") | map("regex_replace", "^", "elasticluster_server/") | sort }}
+  {{ ["start_server.py"] + query("ansible.builtin.fileglob", "elasticluster_server/*.py") | map("regex_replace", "^.*/files/", "") | sort }}
 jupyterhub_settings: # see Settings in files/elasticluster_hub/configuration.py
   prefix: "{{ jupyterhub_prefix }}"
   python: "{{ jupyterhub_kernel_python }}"

@@ -1,8 +1,8 @@
-"""Log users in with the passwords that ``passwords.py`` generates."""
+"""Log users in with the passwords that ``passwords.py`` generates, or that they have chosen."""
 
 from __future__ import annotations
 
-import hmac
+import asyncio
 import math
 import uuid
 from http import HTTPStatus
@@ -13,7 +13,10 @@ from jupyterhub.handlers import BaseHandler  # type: ignore[import-not-found]
 from jupyterhub.user import User  # type: ignore[import-not-found]
 from tornado.web import HTTPError  # type: ignore[import-not-found]
 
-from .credentials import read_password
+from .credentials import is_correct, read_password
+from .password_page import PasswordHandler
+from .people import find_user_name
+from .roles import update_groups
 from .throttle import Throttle
 
 REVOKED = Path("/etc/jupyterhub/revoked")  # also in passwords.py
@@ -48,26 +51,34 @@ class PasswordFileAuthenticator(Authenticator):  # type: ignore[misc]
     def normalize_username(self, username: str) -> str:
         return username
 
-    async def authenticate(self, handler: BaseHandler, data: dict[str, str]) -> str | None:
-        name = data.get("username", "")[:MAX_NAME]
-        if not read_password(name):
-            name = name.lower().replace(".", "-")  # phones capitalize, and guest accounts have no dots
-        password = read_password(name)
-        key = (handler.request.remote_ip, name, password)  # a new password starts a new count
+    def get_handlers(self, app: object) -> list[tuple[str, type]]:
+        return [*super().get_handlers(app), ("/password", PasswordHandler)]
+
+    async def check_password(self, handler: BaseHandler, name: str, password: str) -> bool:
+        stored = read_password(name)
+        key = (handler.request.remote_ip, name, stored)  # a new password starts a new count
         if wait := math.ceil(self.throttle.get_wait(key)):
             message = f"Too many failed logins for this user. Try again in {wait} seconds."
             raise HTTPError(HTTPStatus.TOO_MANY_REQUESTS.value, message)
-        if not (password and hmac.compare_digest(password, data.get("password", "").strip().encode())):
-            self.throttle.record_failure(key)
-            return None
+        self.throttle.record_failure(key)  # in advance, because other attempts arrive during the check
+        if not await asyncio.to_thread(is_correct, password.strip(), stored) or read_password(name) != stored:
+            return False
         self.throttle.record_success(key)
-        if user := handler.find_user(name):
-            await end_revoked_sessions(user)
-        (REVOKED / name).unlink(missing_ok=True)
+        return True
+
+    async def authenticate(self, handler: BaseHandler, data: dict[str, str]) -> str | None:
+        name = find_user_name(data.get("username", "")[:MAX_NAME])
+        if not await self.check_password(handler, name, data.get("password", "")):
+            return None
+        user = handler.user_from_username(name)
+        await end_revoked_sessions(user)
+        update_groups(handler, user)
         return name
 
     async def refresh_user(self, user: User, handler: BaseHandler | None = None) -> bool:
         is_admitted = not await end_revoked_sessions(user) and bool(read_password(user.name))
         if not is_admitted and handler and handler.get_auth_token():
             raise HTTPError(HTTPStatus.FORBIDDEN.value)  # returning False does not reject a token
+        if handler:
+            update_groups(handler, user)
         return is_admitted

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from .authenticator import PasswordFileAuthenticator
+from .roles import ROLES
 from .spawner import SliceSpawner
 
 
@@ -32,6 +33,8 @@ def configure(config: Any, settings: Settings) -> None:
     config.JupyterHub.bind_url = "http://127.0.0.1:8000"
     config.ConfigurableHTTPProxy.api_url = "http://127.0.0.1:8001"
     config.JupyterHub.hub_bind_url = "http://127.0.0.1:8002"  # Spark workers use the default, 8081
+    config.JupyterHub.template_paths = [str(Path(__file__).with_name("templates"))]
+    config.JupyterHub.load_roles = [*ROLES]
     configure_authenticator(config)
     configure_spawner(config, settings)
 
@@ -43,7 +46,7 @@ def configure_authenticator(config: Any) -> None:
     config.Authenticator.auth_refresh_age = 1
     config.JupyterHub.template_vars = {
         "announcement_login": (
-            "Use the password on your handout. "
+            "Enter your user name or e-mail address, and the password on your handout. "
             "With SSH access, <code>jupyterhub-password</code> shows it too."
         )
     }
