@@ -44,13 +44,16 @@ class Student:
         form = {"username": self.user, "password": password}
         return self.request("POST", "/hub/login", data=form, allow_redirects=False).status_code
 
-    def start_kernel(self) -> None:
+    def start_server(self) -> None:
         deadline, reply = time.monotonic() + self.timeout, self.request("GET", "/hub/spawn")
         while not urlsplit(reply.url).path.startswith("/user/"):
             assert reply.ok, reply.text
             assert time.monotonic() < deadline
             time.sleep(10)
             reply = self.request("GET", f"/hub/spawn-pending/{self.user}")
+
+    def start_kernel(self) -> None:
+        self.start_server()
         reply = self.request("POST", f"/user/{self.user}/api/kernels", json={})
         assert reply.ok, reply.text
         self.kernel = reply.json()["id"]
@@ -79,10 +82,22 @@ class Student:
         with self._connect():
             pass
 
+    def type_in_terminal(self, command: str) -> str:
+        """Run a command in a new terminal, and return everything that the terminal has shown."""
+        name = self.request("POST", f"/user/{self.user}/api/terminals", json={}).json()["name"]
+        shown = ""
+        with self._connect(f"terminals/websocket/{name}") as stream:
+            _send(stream, _TEXT, json.dumps(["stdin", f"{command}; exit\r"]).encode())
+            for kind, content in map(json.loads, _receive(stream)):
+                if kind == "disconnect":
+                    break
+                shown += content if kind == "stdout" else ""
+        return shown
+
     @contextmanager
-    def _connect(self) -> Iterator[IO[bytes]]:
+    def _connect(self, path: str = "") -> Iterator[IO[bytes]]:
         parts = urlsplit(self.url)
-        url = f"{self.url}/user/{self.user}/api/kernels/{self.kernel}/channels"
+        url = f"{self.url}/user/{self.user}/{path or f'api/kernels/{self.kernel}/channels'}"
         cookies = self.session.prepare_request(requests.Request("GET", url)).headers["Cookie"]
         connection = socket.create_connection((parts.hostname, parts.port), self.timeout)
         if parts.scheme == "https":
