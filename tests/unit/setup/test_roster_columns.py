@@ -103,6 +103,7 @@ def test_telephone_numbers_dates_and_grades_are_not_taken_for_ids():
         ("2026级名单\n学号,姓名\n20230101,张三\n20230102,李四", ["u20230101", "u20230102"], [1, 2]),
         ("Name,Email,Quiz\nAlan Turing,,8\nAda Lovelace,ada@a.example,9", ["alan-turing", "ada"], [2]),
         ("Name,Email\nAda Lovelace,ada@a.example\nAlan,", ["ada", "alan"], [3]),
+        ("Name,ID,Email\nA L,1001,a@a.example\nB T,1002,b@a.example\nSum,2003,", ["a", "b", "sum"], [4]),
         ("Name,Group\nAda,1\n,2", ["ada"], [3]),
     ],
 )

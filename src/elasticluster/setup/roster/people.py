@@ -175,6 +175,13 @@ def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> 
     ]
     has_full_names = all(" " in person.name for person in identified)
     lacked, count = " or ".join(shared or IDENTIFIERS.values()), len(pairs) - len(identified)
+    addressed = [person for person in identified if person.email]
+    if len(addressed) == len(identified) - 1 > 1 and all(" " in person.name for person in addressed):
+        roster.warnings += [  # a row of totals may have the sum of the IDs
+            (person.line, f"{quote(person.name)} gets an account; if it is not a person, delete the row")
+            for person in identified
+            if not person.email and len(person.name.split()) == 1
+        ]
     for row, person in pairs:
         if identified and not person.is_identified:
             is_partial = has_full_names and " " not in person.name
