@@ -20,3 +20,7 @@ argument_specs:
         type: str
         default: ""
         description: Absolute path of a Linux micromamba executable to upload, for nodes that cannot reach PyPI. Also used by C(apptainer) and C(jupyterhub).
+      conda_command:
+        type: bool
+        default: true
+        description: Install the C(conda) command, for personal environments and for workflows. It takes about 350 MB on each node.

@@ -20,3 +20,7 @@
     stdin: "{{ conda_spec.dependencies | select('string') | list | to_json }}"
   register: conda_linked
   changed_when: conda_linked.stdout == "changed"
+
+- name: Install the conda command
+  ansible.builtin.include_tasks: command.yml
+  when: conda_command | bool
