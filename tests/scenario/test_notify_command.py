@@ -73,7 +73,7 @@ def test_controller_is_tested_and_its_failure_does_not_hide_the_others(world, re
     world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: ("compute001", None))
     result = world.run("notify a")
     assert result.code == 1
-    assert "compute001 (run_ended): cannot connect" in result.output
+    assert "compute001 (job_mail, disk_filling, run_ended): cannot connect" in result.output
     assert receiver.receive()["event"] == "test"
 
 

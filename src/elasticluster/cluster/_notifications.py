@@ -1,4 +1,4 @@
-"""The notifications about scaling, and the test messages. Nodes send those about limits and runs."""
+"""The notifications about scaling, and the test messages. Nodes send the others."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from elasticluster.cluster._history.sanitize import find_secrets, mask
 from elasticluster.cluster._managed import layout
 from elasticluster.cluster._reach import use_node
 from elasticluster.engine.events import Warned
-from elasticluster.engine.notifications import TIMEOUT, find_notifying_node
+from elasticluster.engine.notifications import TIMEOUT, find_notifying_node, list_notifying_nodes
 from elasticluster.engine.scaling.planner import MAX_ATTEMPTS, ScalePlan
 from elasticluster.exceptions import ClusterError, ConfigurationError, ReadinessError, StateError
 from elasticluster.model import ClusterRecord
@@ -52,9 +52,10 @@ def _suggest_edit(record: ClusterRecord) -> str:
 
 
 def _list_senders(handle: Handle) -> list[_Sender]:
-    record, coordinator = handle.record, find_test_sender(handle)
+    record = handle.record
+    find_test_sender(handle)  # requires a URL
     find_job_script = getattr(handle.cluster.setup_provider, "find_job_script", None)
-    events = {coordinator: ["limit_near", "limit_reached"]}
+    events = list_notifying_nodes(record, handle.context())
     if found := find_job_script and find_job_script(record):
         events.setdefault(found[0], []).append("run_ended")
     script = tuple(build_script_argv(Path(sender.__file__)))

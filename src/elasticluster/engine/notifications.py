@@ -1,4 +1,4 @@
-"""Give a cluster's ``notify_url`` to the node that reports its limits.
+"""Give a cluster's ``notify_url`` to the nodes that send notifications.
 
 The URL is a secret, so it travels only on the standard input of SSH commands.
 """
@@ -15,7 +15,7 @@ from elasticluster.engine.limits.checks import find_home_server
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, NodeRecord
 
 TIMEOUT = 60
 """Seconds for a command on the node."""
@@ -28,28 +28,43 @@ def find_notifying_node(cluster: ClusterRecord, context: Context) -> str:
     return cluster.timers.coordinator or find_home_server(cluster, context.setup)
 
 
+def list_notifying_nodes(cluster: ClusterRecord, context: Context) -> dict[str, list[str]]:
+    """Return the events that each node's service sends, the coordinator's first."""
+    events = {find_notifying_node(cluster, context): ["limit_near", "limit_reached"]}
+    events.setdefault(find_home_server(cluster, context.setup), [])
+    find_job_script = getattr(context.setup, "find_job_script", None)
+    if found := find_job_script and find_job_script(cluster):
+        events.setdefault(found[0], []).append("job_mail")
+    return {name: [*names, "disk_filling"] for name, names in events.items()}
+
+
 def install_notifier(operation: Operation) -> None:
-    """Install, update or remove the service that reports limits. A failure is only a warning."""
-    cluster, context = operation.cluster, operation.context
+    """Install, update or remove the service that sends notifications. A failure is only a warning."""
+    cluster = operation.cluster
     if cluster.notify_url is None or cluster.bake or cluster.uses_existing_hosts:  # these have no limits
         return
-    node = cluster.node(find_notifying_node(cluster, context))
-    if not (node and node.usable):
-        return
-    service = [shlex.join(build_script_argv(_SCRIPTS / "limits.py"))] if cluster.notify_url else []
+    for position, name in enumerate(list_notifying_nodes(cluster, operation.context)):
+        if (node := cluster.node(name)) and node.usable:
+            _install(operation, node, is_coordinator=position == 0)
+
+
+def _install(operation: Operation, node: NodeRecord, *, is_coordinator: bool) -> None:
+    cluster, context = operation.cluster, operation.context
+    service = [shlex.join(build_script_argv(_SCRIPTS / "service.py"))] if cluster.notify_url else []
+    settings = {
+        "url": cluster.notify_url,
+        "cluster": cluster.name,
+        "budget": cluster.limits.budget,
+        "node": node.name,
+        "is_coordinator": is_coordinator,
+    }
     argv = build_script_argv(_SCRIPTS / "install.sh", service)
     try:
         target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
-        context.prober.output(
-            target, RemoteCommand(argv, root=True, stdin=_encode_settings(cluster)), TIMEOUT
-        )
+        command = RemoteCommand(argv, root=True, stdin=json.dumps(settings).encode())
+        context.prober.output(target, command, TIMEOUT)
     except ElastiClusterError as error:
         operation.warn(
-            f"Could not update `notify_url` on {node.name}, which reports the limits ({error.message}). "
+            f"Could not update `notify_url` on {node.name}, which sends notifications ({error.message}). "
             f"To retry: {CommandLine('setup', cluster.name)}"
         )
-
-
-def _encode_settings(cluster: ClusterRecord) -> bytes:
-    settings = {"url": cluster.notify_url, "cluster": cluster.name, "budget": cluster.limits.budget}
-    return json.dumps(settings).encode()

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs or updates the service that reports limits. Without an argument, removes it.
+# Installs or updates the service that sends notifications. Without an argument, removes it.
 # Argument: the service's command line. Standard input: its settings, which include the secret URL.
 set -eu
 name=elasticluster-notify

@@ -1,22 +1,20 @@
-"""Send a notification when a limit is near or reached. Runs on the coordinator. Python 3.8.
+"""Find out when a limit is near or reached. Runs on the coordinator. Python 3.8.
 
-This service only reads the files of ``limits/check.sh``, so nothing that it does can delay a power-off.
+This only reads the files of ``limits/check.sh``, so nothing that it does can delay a power-off.
 """
 
 from __future__ import annotations
 
-import json
 import logging
 import time
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.notify.sender import build_payload, deliver_in_thread
+from elasticluster._node.notify.sender import build_payload
 
 HOME = Path("/var/lib/elasticluster-notify")
 STATE = Path("/var/lib/elasticluster-limits")
 RUN = Path("/run/elasticluster-limits")
-POLL_SECONDS = 2
 MIN_WARNING, MAX_WARNING = 600, 86400  # seconds; in between, a tenth of the time from boot to deadline
 CAUSES = {"lifetime": "its lifetime has expired", "budget": "its budget is used up", "idle": "it is idle"}
 
@@ -83,16 +81,3 @@ class LimitWatcher:
         except OSError as error:  # the disk may be full
             log.warning("Cannot record the notification: %s", error)
         return True
-
-
-def main() -> None:
-    watcher = LimitWatcher()
-    while True:
-        settings = json.loads((HOME / "settings.json").read_text())
-        if payload := watcher.find_event(settings, time.time()):
-            deliver_in_thread(settings["url"], payload, log.warning)
-        time.sleep(POLL_SECONDS)
-
-
-if __name__ == "__main__":
-    main()

@@ -21,7 +21,11 @@
         content: |
           #!/bin/sh
           # Written by ElastiCluster: do not edit here.
-          # slurmctld logs an error at every start if its MailProg is missing.
+          # slurmctld logs an error at every start if its MailProg is missing. The arguments are -s SUBJECT ADDRESS.
+          if [ -d /var/lib/elasticluster-notify ]; then # for notify_url
+            file=/var/spool/elasticluster-mail/$(date +%s%N).$$
+            printf '%s\n' "${SLURM_JOB_USER:+$SLURM_JOB_USER: }$2" >"$file" && mv "$file" "$file.mail"
+          fi
           ! command -v mail >/dev/null || exec mail "$@"
         mode: "0755"
       - path: "{{ slurm_state }}/elasticluster.json"

@@ -12,6 +12,13 @@
   register: slurm_dbd_stopped
   failed_when: slurm_dbd_stopped is failed and "Could not find" not in slurm_dbd_stopped.msg
 
+- name: Create the spool that passes job mail to notify_url
+  ansible.builtin.file:
+    path: /var/spool/elasticluster-mail
+    state: directory
+    owner: slurm
+    mode: "0700"
+
 - name: Start slurmctld
   elasticluster_service:
     name: slurmctld
