@@ -57,6 +57,8 @@ footprint:
     - /usr/local/bin/qselect
     - /usr/local/bin/qstat
     - /usr/local/bin/qsub
+    - /usr/local/bin/seff
+    - /var/spool/elasticluster-mail
   data: [/var/lib/slurm/slurmctld, /var/lib/slurm/slurmd, /var/spool/slurm/ctld, /var/spool/slurm/d]
 power_off:
   stop_first: [slurmctld.service]

@@ -2,9 +2,9 @@
 - name: Start munge
   elasticluster_steps:
     steps:
-      - name: Install the MUNGE key
+      - name: Install the MUNGE key and seff
         elasticluster_files:
-          files: ["{{ slurm_munge_file }}"]
+          files: ["{{ slurm_munge_file }}", "{{ slurm_seff_file }}"]
 
       - name: Start munge with that key
         elasticluster_service:

@@ -74,10 +74,11 @@
 - name: Start slurmd
   elasticluster_steps:
     steps:
-      - name: Install the MUNGE key and the slurmd systemd override
+      - name: Install the MUNGE key, seff and the slurmd systemd override
         elasticluster_files:
           files:
             - "{{ slurm_munge_file }}"
+            - "{{ slurm_seff_file }}"
             - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf
               content: "{{ lookup('ansible.builtin.template', 'slurmd.service.j2') }}"
         when: not slurm_is_current

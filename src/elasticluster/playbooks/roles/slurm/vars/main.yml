@@ -25,6 +25,7 @@ slurm_by_family:
     database_conf: /etc/my.cnf.d/slurmdbd.cnf
 slurm_uid: 64030 # matches the Debian package
 slurm_munge_file: {path: /etc/munge/munge.key, content: "{{ slurm_munge_key }}", owner: munge, group: munge, mode: "0400"}
+slurm_seff_file: {path: /usr/local/bin/seff, content: "{{ lookup('ansible.builtin.file', 'seff.py') }}", mode: "0755"}
 
 slurm_is_controller: "{{ 'slurm_master' in group_names }}"
 slurm_is_worker: "{{ 'slurm_worker' in group_names }}"
