@@ -479,7 +479,7 @@ class KindHistory:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunRecord:
-    """An unfinished run. Paths are local and absolute.
+    """A run's request and progress. Paths are local and absolute.
 
     Attributes:
         phase: the next step. A job may exist from ``job`` on, and its results are safe from ``clean`` on.
@@ -489,6 +489,8 @@ class RunRecord:
         owns_cluster: whether the run created its cluster.
         fetched: digest of the list of fetched files.
         warnings: problems with follow-on jobs or unfetched files, because of which the cluster is kept.
+        attempt: 1, plus the number of times that the run has been repeated in its directory.
+        is_kept: whether the run has ended and left its directory on the cluster.
     """
 
     name: str
@@ -507,6 +509,8 @@ class RunRecord:
     exit_code: int = 255
     error: str = ""
     warnings: list[str] = field(default_factory=list)
+    attempt: int = 1
+    is_kept: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -640,6 +644,7 @@ class ClusterRecord(_NodeIndex):
         undelivered_limits: the nodes whose limits may differ from the stored ones.
         unconfirmed_intervals: the part of the ledger's assumed time that a node can confirm when it returns.
         runs: the unfinished runs.
+        kept_runs: this client's latest runs that have ended and can be repeated in their directories.
         open_ports: None if the template has never opened a port.
         node_storage: scratch space and buckets by node kind. A kind that no longer has any keeps an empty
             entry, so that its nodes are cleaned up.
@@ -688,6 +693,7 @@ class ClusterRecord(_NodeIndex):
     undelivered_limits: tuple[str, ...] = ()
     unconfirmed_intervals: tuple[Interval, ...] = ()
     runs: tuple[RunRecord, ...] = ()
+    kept_runs: tuple[RunRecord, ...] = ()
     open_ports: OpenPorts | None = None
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     autoscaler: ManagedAutoscaler | None = None

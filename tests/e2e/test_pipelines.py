@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from tests.support.docs.blocks import blocks_of
+from tests.support.e2e.conda import CONDA_SETTINGS
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.nodes import container
 from tests.support.e2e.pipelines import use_local_packages
@@ -90,6 +91,40 @@ rule slow:
     resources: mem_mb=300
     shell: "hostname >>attempts; if mkdir ~/began; then sleep 3000; fi; cp attempts {output}"
 """
+# Like a published workflow: more threads than a worker has, a configuration file, temporary and protected
+# files, a distribution's tool, and a script in a conda environment.
+PUBLISHED = {
+    "Snakefile": """
+configfile: "config.yaml"
+
+rule all:
+    input: "results/total.txt"
+
+rule square:
+    output: temp("squares/{number}")
+    log: "logs/{number}.log"
+    threads: 8
+    shell: "echo square {threads} >>steps; echo {wildcards.number}^2 | bc >{output} 2>{log}"
+
+rule collect:
+    input: expand("squares/{number}", number=config["numbers"])
+    output: protected("all")
+    shell: "echo collect >>steps; cat {input} >{output}"
+
+rule total:
+    input: "all"
+    output: "results/total.txt"
+    conda: "environment.yml"
+    script: "total.py"
+""",
+    "config.yaml": "numbers: [3, 4]\n",
+    "environment.yml": "channels: [conda-forge]\ndependencies: [python=3.13, toolz]\n",
+    "total.py": """
+import misspelled
+total = sum(map(int, open(snakemake.input[0])))
+print(total, open("steps").read(), file=open(snakemake.output[0], "w"))
+""",
+}
 DRIVERS = {"submitit": SUBMITIT, "dask-jobqueue": DASK}
 
 
@@ -113,6 +148,12 @@ def write_driver(driver):
     else:
         Path("pipeline.sh").write_text(PYTHON_SCRIPT.format(package=driver))
         Path("driver.py").write_text(TASK + DRIVERS[driver] + REPORT)
+
+
+def read_documented_script():
+    blocks = blocks_of(ROOT / "docs/pipelines.md")
+    (script,) = (block.text for block in blocks if block.argument == "pipeline.sh")
+    return script
 
 
 def check_hosts(count):
@@ -157,8 +198,7 @@ def test_detached_pipeline_completes_without_a_client_and_remembers_its_options(
 def test_snakemake_pipeline_finishes_although_its_only_worker_is_killed(
     user, engine, omitted, maximum, replacement
 ):
-    blocks = blocks_of(ROOT / "docs/pipelines.md")
-    (script,) = (block.text for block in blocks if block.argument == "pipeline.sh")
+    script = read_documented_script()
     assert omitted in script
     Path("pipeline.sh").write_text(script.replace(omitted, ""))
     Path("Snakefile").write_text(SLOW_RULE)
@@ -169,6 +209,24 @@ def test_snakemake_pipeline_finishes_although_its_only_worker_is_killed(
     done = user.run("run", "--attach", name)
     assert done.returncode == 0, done.stdout + done.stderr
     assert Path("../out/results/hosts.txt").read_text().split() == ["compute001", replacement]
+    assert_nothing_left(user, engine)
+
+
+@pytest.mark.requires("micromamba")
+def test_published_workflow_continues_after_a_repair_without_repeating_a_step(user, engine):
+    for name, text in {**PUBLISHED, "pipeline.sh": read_documented_script()}.items():
+        Path(name).write_text(text)
+    software = ["frontend_groups+=conda", "compute_groups+=conda", "global_var_conda_packages=python=3.13"]
+    settings = [*software, *CONDA_SETTINGS.split(), "compute_var_common_packages=bc", "compute_nodes_max=1"]
+    options = [f"--set={setting}" for setting in (*settings, "scale_down_after=1h")]
+    done = user.run("run", "workflow", *OPTIONS, *options, timeout=3000)
+    assert (done.returncode, "Error in rule total" in done.stderr) == (1, True), done.stdout + done.stderr
+    rerun = done.stderr.splitlines()[-1].partition(": elasticluster ")[2].split()
+
+    Path("total.py").write_text(PUBLISHED["total.py"].replace("misspelled", "toolz"))
+    done = user.run(*rerun, "--set", "compute.flavor=2cpu-2ram", timeout=3000)
+    assert (done.returncode, "2cpu-2ram" in done.stderr) == (0, True), done.stdout + done.stderr
+    assert Path("../out/results/total.txt").read_text().split() == ["25", *["square", "1"] * 2, "collect"]
     assert_nothing_left(user, engine)
 
 
@@ -204,6 +262,8 @@ def test_drivers_share_a_cluster_and_ctrl_c_cancels_only_its_own_jobs(user):
         Path("large.sh").write_text("#SBATCH --constraint=compute\nhostname")
         done = user.run("run", "--on", "workflow", "large.sh")
         assert (done.stdout, "occupies a worker" in done.stderr) == ("compute001\n", True), done.stderr
+        Path("greedy.sh").write_text("sbatch --cpus-per-task=8 --wrap true 2>/dev/null")
+        assert "`--max-threads 1`" in user.run("run", "--on", "workflow", "greedy.sh").stderr
         Path("hide.sh").write_text(
             'cd /tmp; sbatch -H --export=NONE --wrap true; unset "${!SLURM@}"; sbatch -H --wrap true\n'
             "env -i sbatch -H --wrap true; setsid -w sbatch -H --wrap true; echo submitted; sleep 900"

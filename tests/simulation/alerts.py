@@ -35,7 +35,8 @@ class Alerts:
 
     def check(self):
         runs = Counter(item["cluster"] for item in self.sent if item["event"] == "run_ended")
-        assert all(count == 1 for name, count in runs.items() if "-run-" in name), "a run is announced twice"
+        extra = runs - self._sequence.runs.submissions
+        assert not any("-run-" in name for name in extra), "a run is announced twice"
         assert TOKEN not in json.dumps(self.sent), "a notification contains the URL"
         for timer in self._site.timers.values():
             assert TOKEN not in json.dumps(timer.files), "a file that all users can read contains the URL"

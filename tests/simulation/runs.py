@@ -6,6 +6,7 @@ import json
 import os
 import sys
 import tempfile
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 from unittest import mock
@@ -41,6 +42,7 @@ class Script:
         disconnects: whether a failing request loses its connection, as opposed to failing on the node.
         on_poll: called whenever the client asks for the state of the waiting job.
         on_end: called when the job has ended.
+        first_steps: how often the script has taken the step that a rerun should find finished.
     """
 
     results: Path
@@ -49,11 +51,13 @@ class Script:
     disconnects: bool = False
     on_poll: object = lambda _cluster: None
     on_end: object = lambda: None
+    first_steps: int = 0
 
 
 class Runs:
     def __init__(self, site, patch):
         self.script, self._watchers = None, {}
+        self.submissions = Counter()
         self._site, self._trees, self._record = site, {}, None
 
         def request(remote, verb, args, *, write=None, read=None):
@@ -161,6 +165,7 @@ class Runs:
 
     def _submit(self, server, _wrapper):
         self._scheduler.submit()
+        self.submissions[self._record.name] += 1
         number = self._scheduler.queue[-1]["id"]
         job = {"id": str(number), "state": "queued", "directory": str(server.work), "polls": 0}
         self._trees[server.root] = [job]
@@ -194,6 +199,9 @@ class Runs:
 
     def _execute(self, server, job, worker):
         site, script = self._site, self.script
+        if not (server.work / "first-step").exists():  # as a driver does, it skips a finished step
+            (server.work / "first-step").touch()
+            script.first_steps += 1
         (server.work / "result").write_text("42\n")
         status = {"exit_code": script.exit_code, "tasks": 1, "outside": ""}
         (server.tasks / "0.json").write_text(json.dumps(status))
@@ -218,7 +226,8 @@ class Runs:
         elif script.behavior == "meet_foreign_job":
             site.nodes.jobs.add(worker)
             site.data.write(JOB, worker)
-        self._leave_link(server.work / "out", worker, storage and storage.scratch)
+        if not (server.work / "out").is_symlink():
+            self._leave_link(server.work / "out", worker, storage and storage.scratch)
         script.on_end()
 
     def _leave_link(self, link, worker, scratch):

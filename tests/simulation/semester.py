@@ -4,7 +4,7 @@ import math
 import warnings
 from pathlib import Path
 
-from tests.simulation import alerts, classroom, console, edits, reports
+from tests.simulation import alerts, classroom, console, edits, reports, reruns
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
 from tests.simulation.job_output import JobOutput
@@ -506,6 +506,7 @@ class Semester(LongLived, Sequence):
             if self.state.records[name].runs:
                 self.run(f"run --attach {name}")
                 self.end_faults()
+            reruns.repeat_run(self, name)
         self.stop_temporary_clusters()
 
     def use_block(self):

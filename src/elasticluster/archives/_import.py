@@ -80,7 +80,7 @@ def import_cluster(
     """
     found = read(Path(path).expanduser())
     record = replace(found.cluster, name=check_cluster_name(name or found.cluster.name))
-    record = replace(record, runs=())  # attaching to a run would upload the local paths that it names
+    record = replace(record, runs=(), kept_runs=())  # continuing a run would upload the paths that it names
     record = replace(record, waiting_edit=None, fallback=None)  # the user confirms only the current settings
     store = creator.create_repository().store
     record, left_out = _restore_cloud_settings(creator, record, found.left_out), found.left_out

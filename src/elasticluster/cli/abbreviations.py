@@ -22,7 +22,7 @@ _RELEASED_OPTIONS = {
     "remove-node": "no-setup force yes dry-run",
     "pause": "yes dry-run",
     "resume": "no-setup max-concurrent-requests on-failure require-check",
-    "run": "attach",
+    "run": "attach results",
     "cp": "exclude",
     "ssh": "node",
     "sftp": "node",

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, TextIO
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
-from elasticluster.cli.overrides import add_override_options, read_override_options
+from elasticluster.cli.overrides import add_override_options, read_override_options, read_set_options
 from elasticluster.cli.render import format_evidence
 from elasticluster.exceptions import (
     ClusterSizeError,
@@ -33,7 +33,8 @@ if TYPE_CHECKING:
 _FAILED = 255  # as in ssh, the other exit codes belong to the user's program
 _USAGE = """%(prog)s [options] TEMPLATE SCRIPT [-- ARGS]
        %(prog)s [options] --on CLUSTER SCRIPT [-- ARGS]
-       %(prog)s [options] --attach NAME"""
+       %(prog)s [options] --attach NAME
+       %(prog)s [options] --rerun NAME [-- ARGS]"""
 
 
 class RunJob(Command):
@@ -87,6 +88,11 @@ class RunJob(Command):
         mode = parser.add_mutually_exclusive_group()
         mode.add_argument("--on", dest="cluster", help="Use this running cluster, and leave it running.")
         mode.add_argument("--attach", metavar="NAME", help="Continue a detached or interrupted run.")
+        mode.add_argument(
+            "--rerun",
+            metavar="NAME",
+            help="Upload the changed files of a kept run, and submit its script again in the same directory.",
+        )
 
     def pre_run(self) -> None:
         params = self.params
@@ -104,7 +110,7 @@ class RunJob(Command):
 
     def execute(self) -> int:
         try:
-            self._run = self._create() if self.params.attach is None else self._attach(self.params.attach)
+            self._run = self._open()
             self._run.reload = partial(self._reload, self._run.cluster.name)
             with self._run, self._cancel_on_sigint(self._run):
                 return self._complete(self._run)
@@ -124,6 +130,16 @@ class RunJob(Command):
             return self._run.describe_next_steps() or "The run has ended."
         except ElastiClusterError as error:
             return str(error)
+
+    def _open(self) -> Run:
+        params = self.params
+        if params.attach is not None:
+            return self._attach(params.attach)
+        run = self._create() if params.rerun is None else self._rerun(params.rerun)
+        with self.show_progress() as run.cluster.listener:
+            changes = run.plan()
+        confirm_host_changes(self, changes)
+        return run
 
     def _create(self) -> Run:
         from elasticluster.cluster._run.run import Run, generate_name
@@ -145,7 +161,7 @@ class RunJob(Command):
             )
         else:
             cluster = self.load(target)
-        run = Run.create(
+        return Run.create(
             cluster,
             script,
             params.rest,
@@ -153,10 +169,6 @@ class RunJob(Command):
             exclude=params.exclude,
             **self._options,
         )
-        with self.show_progress() as cluster.listener:
-            changes = run.plan()
-        confirm_host_changes(self, changes)
-        return run
 
     def _attach(self, name: str) -> Run:
         from elasticluster.cluster import Run
@@ -170,9 +182,23 @@ class RunJob(Command):
         cluster, name = find_run(self.creator.create_repository().store, name)
         return Run.attach(self.load(cluster), name, **self._options)
 
+    def _rerun(self, name: str) -> Run:
+        from elasticluster.cluster import Run
+        from elasticluster.cluster._run.record import find_run
+
+        params = self.params
+        if params.template or params.upload or params.nodes is not None:
+            raise UsageError(
+                "`--rerun` takes no template, script, `--upload` or `--nodes`.",
+                hint="It uploads the same paths again. Put the script's arguments after `--`.",
+            )
+        cluster, name = find_run(self.creator.create_repository().store, name, kept=True)
+        options = {"overrides": read_set_options(params), "exclude": params.exclude, **self._options}
+        return Run.rerun(self.load(cluster), name, params.rest or None, **options)
+
     @property
     def _options(self) -> dict[str, Any]:
-        """The options that ``--attach`` can change."""
+        """The options that ``--attach`` and ``--rerun`` can change."""
         return {
             name: getattr(self.params, name) for name in ("results", "fetch", "allow_failed_jobs", "keep")
         }
@@ -185,7 +211,7 @@ class RunJob(Command):
     def _complete(self, run: Run) -> int:
         self._start(run)
         if run.submit(scale=self.params.detach):
-            is_new = self.params.cluster is None and self.params.attach is None  # the start named the limits
+            is_new = self.params.file is not None  # the start named the limits
             for line in format_forecast(run.cluster.record, idle=not is_new):
                 _say(line)
             if self.params.detach:
@@ -201,6 +227,8 @@ class RunJob(Command):
             _say(f"Error: The job did not complete: {result.error}")
         else:
             _say(f"The job exited with code {result.exit_code}.")
+        if (result.exit_code or result.warnings) and (next_steps := run.describe_next_steps()):
+            _say(next_steps)
         return result.exit_code
 
     def _start(self, run: Run) -> None:

@@ -24,10 +24,15 @@ from elasticluster.state.files import remove
 if TYPE_CHECKING:
     from elasticluster.engine.ports import ClusterStore
 
+MAX_KEPT_RUNS = 50
+
 
 def with_run(cluster: ClusterRecord, run: RunRecord, *, delete: bool = False) -> ClusterRecord:
     others = [other for other in cluster.runs if other.name != run.name]
-    return replace(cluster, runs=(*others,) if delete else (*others, run))
+    kept = [other for other in cluster.kept_runs if other.name != run.name]
+    if delete and run.is_kept:
+        kept = [*kept, run][-MAX_KEPT_RUNS:]
+    return replace(cluster, runs=(*others,) if delete else (*others, run), kept_runs=(*kept,))
 
 
 def encode_change(cluster: ClusterRecord, run: RunRecord, *, delete: bool) -> dict[str, Json]:
@@ -50,6 +55,13 @@ def load_runs(store: ClusterStore, cluster: ClusterRecord) -> tuple[RunRecord, .
     changes = _read(_list(store, cluster))  # first, because they may be applied meanwhile
     stored = _load(store, cluster)
     return _apply(stored, changes).runs if stored else ()
+
+
+def load_kept_runs(store: ClusterStore, cluster: ClusterRecord) -> tuple[RunRecord, ...]:
+    """Like :func:`load_runs`, for the runs that can be repeated."""
+    changes = _read(_list(store, cluster))
+    stored = _load(store, cluster)
+    return _apply(stored, changes).kept_runs if stored else ()
 
 
 def apply_deferred(store: ClusterStore, cluster: ClusterRecord) -> None:

@@ -10,6 +10,7 @@ import contextlib
 import fcntl
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -18,6 +19,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+from elasticluster._node.run.advice import advise_on_software, read_tail
 from elasticluster._node.run.copier import Target
 from elasticluster._node.run.ending import announce_end
 from elasticluster._node.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
@@ -36,6 +38,7 @@ STAY_AWAKE = (*(("sudo", "-n") if os.getuid() else ()), "tee", "/var/lib/elastic
 ACTION_TIMEOUTS = (120, 240, 480)  # seconds for each attempt at an action of job.py, except `submit`
 LENGTHY = (
     "prepare",
+    "reset",
     "place",
     "receive",
     "install",
@@ -52,6 +55,7 @@ REQUIRED: dict[str, tuple[str, Any]] = {  # the field that each action of job.py
     "list": ("directories", list),
     "verbs": ("verbs", list),
     "jobs": ("jobs", list),
+    "advise": ("advice", list),
 }
 
 reporter = Reporter()
@@ -82,9 +86,34 @@ class Agent:
             (self.root / name).mkdir(exist_ok=True)
         reply()
 
+    def reset(self, attempt: int) -> None:
+        """Forget the run's job, so that its script can be submitted again in the same directory."""
+        self._stop_watcher()
+        cancelled = []
+        with self._lock():
+            if self._load("attempt") != attempt:
+                tree = self._update_tree()
+                if running := [
+                    j["id"] for j in tree.list_unfinished(CERTAIN, NEARBY) if j["state"] == "running"
+                ]:
+                    raise RequestError(
+                        f"job {', '.join(running)} still uses the run's directory. Wait for it, or cancel it"
+                    )
+                if cancelled := [job["id"] for job in reversed(tree.list_unfinished(CERTAIN))]:
+                    self._call("cancel", *cancelled)
+                tree.retire()
+                self._save("jobs", tree.jobs)
+                for path in (*self.tasks.iterdir(), *(self.root / "wrapper").iterdir()):
+                    path.unlink()
+                for name in ("announced", "first-job", "job"):
+                    (self.root / name).unlink(missing_ok=True)
+                self._save("attempt", attempt)
+        reply(cancelled=cancelled)
+
     def place(self, entries: list[Any]) -> None:
         with self._lock():
-            targets = self._files.place([*map(Entry._make, entries)])
+            place = self._files.place_changes if self._load("attempt") else self._files.place
+            targets = place([*map(Entry._make, entries)])
         reply(targets=targets, links={})
 
     def receive(self, files: list[Any]) -> None:
@@ -92,14 +121,23 @@ class Agent:
             skipped = self._files.receive([(Target(*target), Entry(*entry)) for target, entry in files])
         reply(skipped=skipped)
 
-    def install(self, path: str, script: str, args: list[str], launcher: str, uploaded: list[str]) -> None:
+    def install(self, path: str, script: str, args: list[str], launcher: str, uploaded: list[Any]) -> None:
         """Write the script and its wrapper, and record which files exist before the job."""
+        entries = [*map(Entry._make, uploaded)]
+        paths, dropped = {entry.path for entry in entries}, []
         with self._lock():
-            self._files.keep_only({*uploaded})
+            if not (is_repeated := self._load("attempt")):
+                self._files.keep_only(paths)
             command, ignored = install_script(self.root, self._call("describe"), path, script, launcher)
             self._save("command", [*command, *args])
-            self._save("baseline", self._files.list_fingerprints())
-        reply(ignored=ignored)
+            if is_repeated:
+                own = os.path.relpath(self.root / path, self.work)
+                baseline = self._files.extend_baseline(entries, own)
+                dropped = [name for name in baseline.keys() - {*paths, own} if (self.work / name).is_file()]
+                self._save("baseline", baseline, keep_time=True)  # results behind links are newer than it
+            else:
+                self._save("baseline", self._files.list_fingerprints())
+        reply(ignored=ignored, dropped=sorted(dropped))
 
     def submit(
         self,
@@ -197,6 +235,7 @@ class Agent:
             started=started,
             lists_jobs=lists_jobs,
             waiting=waiting,
+            advice=self._advise() if outcome else [],
         )
 
     def follow_on(self, *, cancel: bool = False) -> None:
@@ -277,6 +316,15 @@ class Agent:
             if not verbs:
                 self._try_save("verbs", verbs := self._call("verbs")["verbs"])
         return "jobs" in verbs
+
+    def _advise(self) -> list[str]:
+        """Return the next steps for the errors that the script has printed, such as a rejected task's."""
+        output = read_tail(self.tasks)
+        advice = advise_on_software(output)
+        with contextlib.suppress(RequestError):
+            if "error" in output.lower() and "advise" in self._load("verbs"):
+                advice += self._call("advise", stdin=output)["advice"]
+        return advice
 
     def _has_run_in(self, mounts: Sequence[str], tree: JobTree) -> bool:
         directories = [job["directory"] for job in tree.summarize()["outside"]]
@@ -410,11 +458,13 @@ class Agent:
         with contextlib.suppress(OSError):  # the job may have filled the disk
             self._save(name, value)
 
-    def _save(self, name: str, value: object) -> None:
+    def _save(self, name: str, value: object, *, keep_time: bool = False) -> None:
         temporary = self.root / f"{name}.{os.getpid()}"
         with temporary.open("w") as file:
             json.dump(value, file)
             file.flush()
+            if keep_time:
+                shutil.copystat(self.root / name, temporary)
             os.fsync(file.fileno())
         temporary.replace(self.root / name)
 

@@ -47,8 +47,15 @@ class JobTree:
             job["dismissed"] = self._was_dismissed(job, seen.get("cancelled_at"), over)
             error = earlier or ("" if job["dismissed"] else seen.get("error", ""))
             job.update(state=seen["state"], after=seen.get("after", []), error=error, ended=seen.get("ended"))
+            job.update({"advice": seen["advice"]} if seen.get("advice") else {})
             may_have_run = job["state"] == "finished" and not job["cancelled"] and seen.get("started", True)
             job["started"] |= job["state"] == "running" or may_have_run
+
+    def retire(self) -> None:
+        """Keep only what matters to the run's next attempt: which jobs ran, and where."""
+        for job in self.jobs.values():
+            if job["state"] == "finished" or job["origin"] == CERTAIN:
+                job.update(state="finished", error="", cancelled=True)
 
     def _was_dismissed(self, job: Job, cancelled_at: int | None, over: set[str]) -> bool:
         """Return whether a job was cancelled by the run's script, or by the job that submitted it.

@@ -22,6 +22,7 @@ from elasticluster._node.run.tree import Found, inspect, is_within, resolve, wal
 
 # ElastiCluster's own files, next to the working directory.
 _BOOKKEEPING = (
+    "attempt",
     *("announced", "baseline", "command", "first-job", "job", "jobs", "launch.json", "launcher.py", "lock"),
     *("original", "script", "source", "source.next", "staged", "tasks", "verbs", "watcher", "wrapper"),
 )

@@ -15,7 +15,7 @@ from elasticluster.playbooks.nodelib import run
 
 MARKER = "ELASTICLUSTER_RUN"  # the variable that a script passes on to its jobs: its working directory
 SHARED = Path("/home")
-LARGER_CLUSTER = "Request less, or give the template a larger `flavor` or more workers."
+CONFIG_SET = "elasticluster config set TEMPLATE"  # the client puts in the template's name
 
 
 def read_script(path: str) -> str:
@@ -93,6 +93,23 @@ def submit_or_explain(*command: str, advise: Callable[[str], str], stdin: str = 
         if advice := advise(error):
             error = f"{error.rstrip('.')}. {advice}"
     sys.exit(error)
+
+
+def suggest_setting(*assignments: str) -> str:
+    return f"`{CONFIG_SET} {shlex.join(assignments)}`"
+
+
+def get_kind(node: str) -> str:
+    return re.sub(r"-?\d+$", "", node)
+
+
+def suggest_larger_cluster(node: str) -> str:
+    """Return the advice for a request that exceeds the workers, of which `node` is the largest."""
+    kind = get_kind(node)
+    return (
+        f"Request less, or get larger workers with {suggest_setting(f'{kind}.flavor=FLAVOR')}, "
+        f"or more of them with {suggest_setting(f'{kind}_nodes=NUMBER')}."
+    )
 
 
 def list_choices(plural: str, names: Iterable[str], option: str) -> str:

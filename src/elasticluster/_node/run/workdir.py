@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import os
 import shutil
 import stat
 import sys
@@ -14,6 +16,13 @@ from elasticluster._node.run.links import JOB_DIRECTORIES
 from elasticluster._node.run.results import Results, fingerprint
 from elasticluster._node.run.tree import Entry, is_within, walk
 from elasticluster.playbooks.nodelib import run
+
+
+def _is_copy(entry: Entry, recorded: Sequence[Any]) -> bool:
+    """Return whether a fingerprint is that of this entry's upload. The umask affects all but files."""
+    mode, *rest = recorded[:-1]
+    is_same_kind = mode == entry.mode if stat.S_ISREG(mode) else stat.S_IFMT(mode) == stat.S_IFMT(entry.mode)
+    return is_same_kind and rest == [entry.size, entry.mtime, entry.link]
 
 
 class WorkingDirectory:
@@ -32,6 +41,28 @@ class WorkingDirectory:
             if is_directory.get(entry.path) is (not stat.S_ISDIR(entry.mode)):
                 self._delete(entry)
         return prepare(str(self._path), entries, single=False)[0]
+
+    def place_changes(self, entries: Sequence[Entry]) -> list[Target]:
+        """Prepare to upload only what has changed locally or is missing, so that the job's edits stay."""
+        before = json.loads(self._baseline.read_text())
+
+        def has_changed(entry: Entry) -> bool:
+            if not os.path.lexists(self._path / entry.path):
+                return True
+            return entry.path not in before or not _is_copy(entry, before[entry.path])
+
+        positions = [position for position, entry in enumerate(entries) if has_changed(entry)]
+        targets = prepare(str(self._path), [entries[position] for position in positions], single=False)[0]
+        return [target._replace(position=positions[target.position]) for target in targets]
+
+    def extend_baseline(self, uploaded: Sequence[Entry], script: str) -> dict[str, list[Any]]:
+        """Return the baseline with a further upload. What the earlier attempts wrote remains a result."""
+        current = self.list_fingerprints()
+        copies = (e.path for e in uploaded if e.path in current and _is_copy(e, current[e.path]))
+        before: dict[str, list[Any]] = json.loads(self._baseline.read_text())
+        # A copy whose fingerprint differs only in its ctime may have been edited with `cp -p`.
+        new = [path for path in copies if path not in before or before[path][:-1] != current[path][:-1]]
+        return {**before, **{path: current[path] for path in (*new, script) if path in current}}
 
     def receive(self, files: Sequence[tuple[Target, Entry]]) -> dict[str, str]:
         skipped = receive(files, sys.stdin.buffer)

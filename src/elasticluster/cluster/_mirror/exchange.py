@@ -76,6 +76,7 @@ def prepare_upload(record: ClusterRecord, name: str) -> ClusterRecord:
         cloud=ComponentRef(type=record.cloud.type, section=record.cloud.section),
         login=replace(record.login, proxy_command=""),
         extra=drop_secrets(record.extra),
+        kept_runs=(),
     )
 
 
@@ -102,7 +103,9 @@ def differs_only_in_runs(record: ClusterRecord, mirror: ClusterRecord) -> bool:
     same_nodes = len(record.nodes) == len(mirror.nodes) and all(
         mirror.node(n.name) == n for n in record.nodes
     )
-    return same_nodes and replace(record, nodes=mirror.nodes, runs=mirror.runs) == mirror
+    return same_nodes and mirror == replace(
+        record, nodes=mirror.nodes, runs=mirror.runs, kept_runs=mirror.kept_runs
+    )
 
 
 def _keep_spec(node: NodeRecord, mirrored: NodeRecord | None, remote: NodeRecord | None) -> NodeRecord:

@@ -72,6 +72,9 @@ class Cleanup:
         state.record = replace(state.record, error=reason)
         if not state.is_pending():
             state.is_finished = True
+        elif state.record.attempt > 1:  # the directory has the files of the earlier attempts
+            state.record = replace(state.record, is_kept=True, warnings=[reason])
+            self._release(Jobs() if is_paused(state.handle.record) else self._query_jobs(keep=True)[0])
         else:
             jobs = self._query_jobs(keep=state.record.keep)[0] if state.record.phase == "upload" else Jobs()
             # Nobody has used a cluster that is still starting, or that this process has just started.
@@ -80,7 +83,7 @@ class Cleanup:
         self.finish()
 
     def abandon_after_error(self) -> None:
-        if not self._state.record.keep:
+        if not self._state.record.keep or self._state.record.attempt > 1:
             try:
                 self.abandon("its cluster did not start, or the upload failed")
             except ElastiClusterError as error:  # do not mask the cause
@@ -136,6 +139,7 @@ class Cleanup:
                 state.warn(warning)
             reply = self._clean()
         keep = self._keeps_directory()
+        state.record = replace(state.record, is_kept=keep)
         location = flatten(f"{state.handle.name}:{reply['directory']}")
         if reply["error"]:
             state.warn(f"Could not delete the job's directory: {flatten(reply['error'])}")
@@ -149,7 +153,10 @@ class Cleanup:
 
     def _keeps_directory(self) -> bool:
         run = self._state.record
-        return run.keep or bool(run.warnings and (run.owns_cluster or run.fetch or self._linked))
+        may_continue = run.exit_code or run.attempt > 1
+        return run.keep or bool(
+            run.warnings and (run.owns_cluster or run.fetch or self._linked or may_continue)
+        )
 
     def _clean(self) -> Cleaned:
         run, keep = self._state.record, self._keeps_directory()

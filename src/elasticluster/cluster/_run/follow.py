@@ -15,6 +15,7 @@ from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
+from elasticluster.cluster._run.advice import complete_advice
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
 from elasticluster.cluster._run.replies import FollowOn, Progress, State, Summary
 from elasticluster.cluster._run.tasks import (
@@ -84,6 +85,7 @@ class Follower:
         self._progress: object = None
         self._stuck_checks = 0
         self._reported: set[str] = set()
+        self._advice: list[str] = []
         self._cancel_deadline = math.inf
         self._scaler: Autoscaler | None = None
         self._next_round, self._controlling = 0.0, False
@@ -119,6 +121,10 @@ class Follower:
                 self._cancel_deadline = math.inf
             tree, stuck = self._wait_for_follow_on(stack) if lists_jobs else (_NO_JOBS, [])
         exit_code, error = self._summarize(summary, tree.get("error", ""))
+        error, stuck = self._complete(error), [*map(self._complete, stuck)]
+        for advice in dict.fromkeys((*self._advice, *(job.get("advice", "") for job in tree["failed"]))):
+            if advice:
+                self._remote.cluster.listener(Warned(self._complete(advice)))
         self.was_cancelled = cancelled_by_user or tree.get("cancelled", False)
         failures = [*describe_failures(tree["failed"])]
         if allow_failed_jobs:
@@ -150,6 +156,7 @@ class Follower:
                 if write := self._writers[name[-3:]]:
                     write(data)
             if reply["outcome"]:
+                self._advice = reply.get("advice", [])
                 return reply["outcome"], reply["lists_jobs"]
             if self._state != "finished":
                 if obstacle := self._find_obstacle(reply["state"], reason):
@@ -185,6 +192,9 @@ class Follower:
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
 
+    def _complete(self, text: str) -> str:
+        return complete_advice(text, self._remote.cluster.record)
+
     def _observe(self, state: State, started: object) -> str:
         """Restart the state's timer after any progress, and return the reason for the state."""
         name = state["state"]
@@ -213,7 +223,7 @@ class Follower:
     def _report_once(self, text: str) -> None:
         if text not in self._reported:
             self._reported.add(text)
-            self._remote.cluster.listener(Notice(text))
+            self._remote.cluster.listener(Notice(self._complete(text)))
 
     def _find_obstacle(self, state: State, reason: str) -> str:
         """Return why the awaited jobs will never start, or an empty string while they still may."""

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from elasticluster._util.forks import ThreadLock
+from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._locks import ScalingError
 from elasticluster.cluster._mirror.link import BRIEF_WAIT, open_session
@@ -19,11 +20,14 @@ from elasticluster.exceptions import (
     ElastiClusterError,
     KeypairError,
     StateError,
+    UsageError,
 )
 from elasticluster.model import ClusterRecord, RunRecord
 from elasticluster.state.clients import lock_client, name_run_lock
 from elasticluster.state.codec import CURRENT_VERSION
-from elasticluster.state.deferred import defer, encode_change, load_runs, with_run
+from elasticluster.state.deferred import defer, encode_change, load_kept_runs, load_runs, with_run
+
+HOW_TO_KEEP = "A run can be repeated only while its directory exists. `--keep` always keeps it."
 
 _guard = ThreadLock()
 _attached: set[str] = set()  # the store's locks only exclude other processes
@@ -41,18 +45,47 @@ def read_runs(store: ClusterStore, cluster: ClusterRecord) -> list[RunRecord]:
     return list_runs(replace(cluster, runs=load_runs(store, cluster)))
 
 
-def find_run(store: ClusterStore, name: str) -> tuple[str, str]:
-    """Return the cluster and the run that `name` refers to. The run is empty if it names only a cluster."""
-    names, clusters = store.names(), {}
+def read_kept_runs(store: ClusterStore, cluster: ClusterRecord) -> list[RunRecord]:
+    """Return the runs that can be repeated, without the cluster's lock."""
+    return list_runs(replace(cluster, runs=load_kept_runs(store, cluster)))
+
+
+def find_run(store: ClusterStore, name: str, *, kept: bool = False) -> tuple[str, str]:
+    """Return the cluster and the run that `name` refers to. The run is empty if it names only a cluster.
+
+    `kept` says which runs the error lists: those that can be repeated, or the unfinished ones.
+    """
+    names, clusters, choices = store.names(), {}, []
     for cluster in names:
         with contextlib.suppress(ElastiClusterError):  # one unreadable record must not hide the others
-            clusters.update({run.name: cluster for run in read_runs(store, store.load(cluster))})
+            record = store.load(cluster)
+            runs = [*read_runs(store, record), *read_kept_runs(store, record)]
+            clusters.update({run.name: cluster for run in runs})
+            choices += [run.name for run in runs if run.is_kept == kept]
     if name not in clusters and name not in names:
+        adjective = "kept" if kept else "unfinished"
         raise ClusterNotFound(
-            f"There is no unfinished run named '{name}'.",
-            hint=f"Unfinished runs: {', '.join(clusters) or 'none'}.",
+            f"There is no {adjective} run named '{name}'.",
+            hint=f"{adjective.capitalize()} runs: {', '.join(choices) or 'none'}."
+            + f"\n{HOW_TO_KEEP}" * kept,
         )
     return (clusters[name], name) if name in clusters else (name, "")
+
+
+def select_run(store: ClusterStore, cluster: ClusterRecord, name: str, *, kept: bool = False) -> RunRecord:
+    """Return the unfinished or `kept` run of that name. Without a name, it must be the only one."""
+    runs = [*read_runs(store, cluster), *read_kept_runs(store, cluster)]
+    matches = [run for run in runs if name in ("", run.name) and run.is_kept == kept]
+    if len(matches) == 1:
+        return matches[0]
+    adjective = "kept" if kept else "unfinished"
+    problem = f"several {adjective} runs" if matches else f"no {adjective} run {name}".strip()
+    listed = matches or [run for run in runs if run.name == name] or runs
+    hints = [
+        f"For {run.script}: {CommandLine('run', '--rerun' if run.is_kept else '--attach', run.name)}"
+        for run in listed
+    ]
+    raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints) or HOW_TO_KEEP * kept)
 
 
 @contextlib.contextmanager

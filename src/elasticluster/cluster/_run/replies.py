@@ -28,8 +28,13 @@ class Done(TypedDict):
     pass
 
 
+class Reset(TypedDict):
+    cancelled: list[Line]
+
+
 class Installed(TypedDict):
     ignored: list[Line]
+    dropped: NotRequired[list[str]]
 
 
 class Submitted(TypedDict):
@@ -70,6 +75,7 @@ class Progress(TypedDict):
     started: int
     lists_jobs: bool
     waiting: NotRequired[Waiting]
+    advice: NotRequired[list[Line]]
 
 
 class Job(TypedDict):
@@ -78,6 +84,7 @@ class Job(TypedDict):
     origin: str
     directory: NotRequired[str]
     error: NotRequired[Line]
+    advice: NotRequired[Line]
 
 
 class FollowOn(TypedDict):
@@ -123,6 +130,7 @@ class Cleaned(TypedDict):
 
 REPLIES: Mapping[str, Json] = {
     "prepare": Done,
+    "reset": Reset,
     "place": Prepared,
     "receive": Received,
     "install": Installed,

@@ -19,7 +19,7 @@ from elasticluster.cluster._autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.cleanup import Cleanup
-from elasticluster.cluster._run.follow import Follower, Writer
+from elasticluster.cluster._run.follow import FAILED, Follower, Writer
 from elasticluster.cluster._run.inputs import (
     check_fetch,
     check_results,
@@ -28,12 +28,13 @@ from elasticluster.cluster._run.inputs import (
     resolve_path,
     resolve_uploads,
 )
-from elasticluster.cluster._run.record import lock_run, read_runs
+from elasticluster.cluster._run.record import lock_run, select_run
 from elasticluster.cluster._run.startup import Startup
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import upload_input
 from elasticluster.cluster._run.workers import WorkerLostError, WorkerWatch
 from elasticluster.cluster._workflows.hosts import HostChanges
+from elasticluster.config.assignments import Changes
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.scaling.service import is_managed
 from elasticluster.engine.storage.checks import erases_scratch
@@ -71,6 +72,8 @@ class RunResult:
 
 class Run:
     """Runs a job script on a cluster and fetches its results. Use :meth:`create` or :meth:`attach`.
+
+    A run that has ended and kept its directory can be repeated there with :meth:`rerun`.
 
     Each step is stored with the cluster, so another process can continue after a crash or
     ``KeyboardInterrupt``. Progress goes to the cluster's ``listener``. Only one client can work on a run at a
@@ -126,8 +129,7 @@ class Run:
             UsageError: a path or argument is invalid.
             ConfigurationError: the cluster has no supported batch system, or no shared ``/home``.
         """
-        if isinstance(args, str) or any("\0" in str(arg) for arg in args):
-            raise UsageError(f"Invalid script arguments {args!r}; expected a list of strings.")
+        arguments = _check_arguments(args)
         if results == "":
             raise UsageError("The results directory cannot be an empty string.")
         uploads = resolve_uploads(upload)
@@ -139,7 +141,7 @@ class Run:
             name=name,
             phase="start" if is_new else "upload",
             script=str(Path(resolve_path(Path(script).parent), Path(script).name)),
-            args=[*map(str, args)],
+            args=arguments,
             upload=uploads[0] if uploads else "",
             extra_uploads=uploads[1:],
             exclude=[exclude] if isinstance(exclude, str) else [*exclude],
@@ -149,9 +151,7 @@ class Run:
             owns_cluster=is_new,
             keep=keep,
         )
-        read_script(record.script)
-        list_upload(record)
-        check_results(record.results)
+        _check_files(record)
         run = cls(cluster, record, stored=False)
         run._state.remote.require_shared_home()
         return run
@@ -172,13 +172,8 @@ class Run:
         Raises:
             UsageError: there is no such run, or `name` is needed.
         """
-        runs = read_runs(cluster.repository.store, cluster.record)
-        matches = [run for run in runs if name in ("", run.name)]
-        if len(matches) != 1:
-            problem = "several unfinished runs" if matches else f"no unfinished run {name}".strip()
-            hints = (f"For {run.script}: {CommandLine('run', '--attach', run.name)}" for run in runs)
-            raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints))
-        record = replace(matches[0], keep=keep or matches[0].keep)
+        record = select_run(cluster.repository.store, cluster.record, name)
+        record = replace(record, keep=keep or record.keep)
         if record.phase not in ("clean", "stop"):  # otherwise, the results have been fetched
             record = replace(
                 record,
@@ -189,6 +184,62 @@ class Run:
                 record = replace(record, results=resolve_path(results))
             check_results(record.results)
         return cls(cluster, record, stored=True)
+
+    @classmethod
+    def rerun(
+        cls,
+        cluster: Cluster,
+        name: str = "",
+        args: Sequence[str] | None = None,
+        *,
+        overrides: Changes | None = None,
+        exclude: str | Sequence[str] = (),
+        results: str | Path | None = None,
+        fetch: str | Sequence[str] = (),
+        allow_failed_jobs: bool = False,
+        keep: bool = False,
+    ) -> Self:
+        """Validate another attempt of a run that has kept its directory, without starting anything.
+
+        The script is submitted there again, after the local files that have changed have been uploaded. A
+        cluster that the run created is resumed with its template's edits, and destroyed if the run succeeds.
+
+        Args:
+            cluster: the run's cluster.
+            name: the run's name, which the cluster's only kept run does not need.
+            args: replaces the script's arguments.
+            overrides: values that replace the template's for the whole cluster, as for ``--set``.
+            exclude: further patterns for the files that are not uploaded.
+            results: replaces the directory for the results.
+            fetch: replaces the patterns for the results to fetch.
+            allow_failed_jobs: only list the follow-on jobs that fail, even if the earlier attempt did not.
+            keep: keep the cluster and the directory, even if the earlier attempt did not ask for that.
+
+        Raises:
+            UsageError: there is no such run, `name` is needed, or a path or argument is invalid.
+            ConfigurationError: an override is invalid.
+        """
+        last = select_run(cluster.repository.store, cluster.record, name, kept=True)
+        record = replace(
+            last,
+            phase="upload",
+            attempt=last.attempt + 1,
+            args=last.args if args is None else _check_arguments(args),
+            exclude=[*last.exclude, *([exclude] if isinstance(exclude, str) else exclude)],
+            results=resolve_path(results) if results else last.results,
+            fetch=check_fetch(fetch) or last.fetch,
+            allow_failed_jobs=allow_failed_jobs or last.allow_failed_jobs,
+            keep=keep or last.keep,
+            is_kept=False,
+            fetched="",
+            exit_code=FAILED,
+            error="",
+            warnings=[],
+        )
+        _check_files(record)
+        run = cls(cluster, record, stored=False)
+        run._startup.override(overrides or ())
+        return run
 
     @property
     def cluster(self) -> Cluster:
@@ -201,7 +252,7 @@ class Run:
 
     @property
     def name(self) -> str:
-        """The name to attach to."""
+        """The name to attach to, or to rerun."""
         return self._state.record.name
 
     def __enter__(self) -> Self:
@@ -378,6 +429,8 @@ class Run:
             ending = "failed" if outcome.exit_code or outcome.error else ""
             with self._cleanup.protect_on(ElastiClusterError):
                 digest, doubts = self._cleanup.fetch("was cancelled" if follower.was_cancelled else ending)
+            if state.record.attempt > 1 and (ending or follower.was_cancelled) and not doubts:
+                doubts = ["The run has not succeeded, so its directory is kept for another attempt."]
             outcome = replace(outcome, warnings=[*outcome.warnings, *doubts])
             state.save(phase="clean", **asdict(outcome), fetched=digest)
         record = state.record
@@ -395,9 +448,10 @@ class Run:
         )
 
     def describe_next_steps(self) -> str:
-        """Return instructions for continuing the run, or an empty string if nothing is left to do."""
+        """Return how to continue or repeat the run, or an empty string if nothing is left to do."""
         if not self._state.is_pending():
-            return ""
+            rerun = CommandLine("run", "--rerun", self.name)
+            return f"To run it again in the same directory: {rerun}" if self._state.find_kept() else ""
         record = self.cluster.record
         lines = [f"To continue: {CommandLine('run', '--attach', self.name)}"]
         if self._state.record.owns_cluster:
@@ -413,6 +467,18 @@ class Run:
             with contextlib.suppress(ElastiClusterError):
                 error.hint = f"{error.hint}\n{self.describe_next_steps()}".strip()
             raise
+
+
+def _check_arguments(args: Sequence[str]) -> list[str]:
+    if isinstance(args, str) or any("\0" in str(arg) for arg in args):
+        raise UsageError(f"Invalid script arguments {args!r}; expected a list of strings.")
+    return [*map(str, args)]
+
+
+def _check_files(run: RunRecord) -> None:
+    read_script(run.script)
+    list_upload(run)
+    check_results(run.results)
 
 
 def generate_name(prefix: str) -> str:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster import _managed
-from elasticluster.cluster._cleanup import can_pause
+from elasticluster.cluster._cleanup import can_pause, find_running_jobs, is_paused
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.cleanup import Cleanup
@@ -16,6 +17,7 @@ from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._workflows.base import Plan
 from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.start import Start
+from elasticluster.config.assignments import Changes
 from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.scaling.service import ServiceState
 from elasticluster.engine.status import was_set_up
@@ -35,9 +37,18 @@ class Startup:
     def __init__(self, state: RunState, cleanup: Cleanup) -> None:
         self._state, self._cleanup = state, cleanup
         self._plan: Plan | None = None
+        self._overrides: Mapping[str, str] | None = None
         self.log_path: Path | None = None
 
+    def override(self, changes: Changes) -> None:
+        """Validate the overrides with which a run is repeated."""
+        workflow = Start(self._state.handle)
+        workflow.override(changes)
+        self._overrides = workflow.overrides
+
     def plan(self) -> HostChanges:
+        if self._is_new_attempt:
+            return self._create_workflow().plan().hosts if self._applies_template else HostChanges()
         if self._state.is_stored or not self._state.record.owns_cluster:
             return HostChanges()
         self._plan = self._plan or Start(self._state.handle).plan()
@@ -49,8 +60,65 @@ class Startup:
             return False
         if self._state.record.phase == "start":
             self._start()
+        elif self._is_new_attempt:
+            self._restart()
         self.connect()
         return True
+
+    @property
+    def _is_new_attempt(self) -> bool:
+        return self._state.record.attempt > 1 and not self._state.is_stored
+
+    @property
+    def _applies_template(self) -> bool:
+        return self._state.record.owns_cluster or self._overrides is not None
+
+    def _create_workflow(self) -> Start:
+        workflow = Start(self._state.handle)
+        workflow.overrides = self._overrides
+        return workflow
+
+    def _restart(self) -> None:
+        """Store a run again. If it has its own cluster or overrides, apply them as `start` would."""
+        state = self._state
+        last = state.find_kept()
+        if not last or last.attempt + 1 != state.record.attempt:
+            raise ClusterError(f"Another command has repeated run `{state.record.name}` meanwhile.")
+        if not self._applies_template:
+            return
+        try:
+            with state.lock():
+                state.save()  # first, so that the template does not remove the run's idle limit
+                state.is_stored = True
+                self._announce()
+                self._apply_template()
+        except ElastiClusterError:
+            self._cleanup.abandon_after_error()
+            raise
+        state.is_connected = True
+
+    def _apply_template(self) -> None:
+        state, handle = self._state, self._state.handle
+        workflow = self._create_workflow()
+        if state.record.owns_cluster and workflow.edits.flavors:  # a restart must not end somebody's job
+            workflow.change_flavors = is_paused(handle.record) or not find_running_jobs(handle).description
+        edits, plan = workflow.report_edits(), workflow.plan()
+        if text := edits.format():
+            (state.warn if edits.skipped else state.tell)(text)
+        record = plan.draft.record
+        if state.record.owns_cluster and can_pause(handle) and not any(n.unsaved_paths for n in record.nodes):
+            record = _with_idle_limit(record)
+        if record == handle.record and not (workflow.flavors or record.pending_edits):
+            self._require_running()
+            return
+        try:
+            report = workflow.apply(replace(plan, draft=plan.draft.with_record(record)))
+        finally:
+            self.log_path = workflow.log_path
+        if report.verdict is Verdict.NOT_READY:
+            raise _build_start_error(report)
+        if unchanged := workflow.describe_unchanged(report):
+            state.warn(unchanged)
 
     def _start(self) -> None:
         state, handle = self._state, self._state.handle
@@ -65,8 +133,7 @@ class Startup:
             raise
         if report.verdict is Verdict.NOT_READY:
             self._cleanup.abandon_after_error()
-            failures = "".join(f"\n  {name}: {failure}" for name, failure in report.lost.items())
-            raise ClusterSizeError(f"Cluster `{handle.name}` did not start: {report.error}.{failures}")
+            raise _build_start_error(report)
         state.is_connected = True
         state.save(phase="upload")
 
@@ -144,10 +211,18 @@ class Startup:
     def _announce(self) -> None:
         state = self._state
         if state.record.owns_cluster and not state.record.keep:
+            name = state.record.name
             state.tell(
-                f"Starting cluster `{state.record.name}`. It will be removed once the results are fetched."
+                f"Cluster `{name}` will be removed if the run succeeds."
+                if state.record.attempt > 1
+                else f"Starting cluster `{name}`. It will be removed once the results are fetched."
             )
         state.tell(f"To reconnect later: {CommandLine('run', '--attach', state.record.name)}")
+
+
+def _build_start_error(report: Report) -> ClusterSizeError:
+    failures = "".join(f"\n  {name}: {failure}" for name, failure in report.lost.items())
+    return ClusterSizeError(f"Cluster `{report.cluster.name}` did not start: {report.error}.{failures}")
 
 
 def _with_idle_limit(cluster: ClusterRecord) -> ClusterRecord:

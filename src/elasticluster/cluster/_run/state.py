@@ -9,7 +9,7 @@ from typing import Any
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.cluster._history.recorder import Recorder
-from elasticluster.cluster._run.record import read_runs, store_run
+from elasticluster.cluster._run.record import read_kept_runs, read_runs, store_run
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._run.replies import Changes
 from elasticluster.cluster._run.transfer import fetch_results
@@ -46,6 +46,11 @@ class RunState:
 
     def is_pending(self) -> bool:
         return any(run.name == self.record.name for run in self.read_runs())
+
+    def find_kept(self) -> RunRecord | None:
+        """Return the run as it was stored when it last ended, if it can be repeated."""
+        runs = read_kept_runs(self.handle.repository.store, self.handle.record)
+        return next((run for run in runs if run.name == self.record.name), None)
 
     def save(self, **changes: Any) -> None:
         self.record = replace(self.record, **changes)

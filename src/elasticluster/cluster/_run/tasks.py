@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from elasticluster._node.run.follow_on import POSSIBLE
 from elasticluster._util.parsing import format_duration
 from elasticluster._util.replies import flatten
+from elasticluster.cluster._run.advice import complete_advice
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
 from elasticluster.cluster._run.replies import Job, Waiting
 from elasticluster.engine.events import Notice, Warned
@@ -70,7 +71,8 @@ class WaitingTasks:
     def _warn(self, jobs: list[str], reason: str) -> None:
         cause = f" Job {jobs[0]}: {reason}" if len(jobs) > 1 else f" Reason: {reason}"
         problem = f"Follow-on {format_jobs(jobs)} cannot start, and the script may be waiting."
-        self._remote.cluster.listener(Warned(problem + (cause if reason else "")))
+        cluster = self._remote.cluster
+        cluster.listener(Warned(problem + (complete_advice(cause, cluster.record) if reason else "")))
 
 
 def describe_failures(failed: list[Job]) -> Iterator[str]:

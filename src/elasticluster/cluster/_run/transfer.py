@@ -18,6 +18,7 @@ from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import get_uploads, list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._run.replies import Changes
+from elasticluster.cluster._run.tasks import format_jobs
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import format_files
 from elasticluster.engine.storage.scratch import is_below
@@ -43,7 +44,10 @@ class _RunTransfer(Transfer):
 
 class _Upload(_RunTransfer):
     def upload(self) -> dict[Entry, str]:
-        self._request("prepare", {})
+        if self._run.attempt == 1:
+            self._request("prepare", {})
+        elif jobs := self._request("reset", {"attempt": self._run.attempt})["cancelled"]:
+            self._listener(Notice(f"Cancelled the queued {format_jobs(jobs)} of the earlier attempt."))
         outcome = self._copy_until_settled(Listing.of(list_upload(self._run, self._listener)))
         if outcome.failures:
             raise ClusterError(f"Cannot upload {format_failures(outcome.failures)}")
@@ -108,8 +112,10 @@ def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
     listing = _Upload(remote, run, tell, upload=True).upload()
     launcher = Path(agent.__file__).with_name("launcher.py").read_text(encoding="utf-8")
     job = {"path": _choose_script_path(run, listing), "script": read_script(run.script), "args": run.args}
-    uploaded = [entry.path for entry in listing]
-    for prefix in remote.request("install", {**job, "launcher": launcher, "uploaded": uploaded})["ignored"]:
+    reply = remote.request("install", {**job, "launcher": launcher, "uploaded": [*listing]})
+    dropped = reply.get("dropped", [])
+    report_paths(Warned, "These files are no longer uploaded, but stay in the job's directory", dropped, tell)
+    for prefix in reply["ignored"]:
         problem = f"This cluster's scheduler ignores the {prefix} lines in {run.script}"
         tell(Warned(f"{problem}, so it runs as one task with default resources. Rewrite or remove them."))
 

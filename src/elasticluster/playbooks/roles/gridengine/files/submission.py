@@ -10,13 +10,14 @@ from collections.abc import Callable
 from pathlib import Path
 
 from elasticluster._node.run.submit import (
-    LARGER_CLUSTER,
     list_choices,
     prepare_log,
     present_as_script,
     read_script,
     split_directives,
     submit_or_explain,
+    suggest_larger_cluster,
+    suggest_setting,
 )
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.roles.gridengine.files.query import Queue, query_queues
@@ -53,7 +54,8 @@ def advise_size() -> str:
     sizes = " or ".join(sorted({*map(describe_size, by_kind.values())}))
     return (
         f"No worker meets the -l, -pe and -q requests. Each offers {sizes}, and the cluster has "
-        f"{sum(queue.slots for queue in queues)} slots. Memory requests are per slot. {LARGER_CLUSTER}"
+        f"{sum(queue.slots for queue in queues)} slots. Memory requests are per slot. "
+        + suggest_larger_cluster(max(queues, key=lambda queue: queue.slots).node)
     )
 
 
@@ -68,7 +70,8 @@ ADVICE: dict[str, Callable[[], str]] = {  # the first match applies
         "Remove it from -l. Use mem_free for memory and h_rt for time; `qconf -sc` lists all resources."
     ),
     r"more than \d+ tasks": lambda: (
-        "Use fewer tasks, or raise max_aj_tasks with `global_var_gridengine_conf` in the template."
+        "Use fewer tasks, or raise the limit: "
+        + suggest_setting("global_var_gridengine_conf+=max_aj_tasks: NUMBER")
     ),
     "advance reservation": lambda: "Remove -ar.",
     "submission priority": lambda: "Remove -p.",

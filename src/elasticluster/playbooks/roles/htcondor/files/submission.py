@@ -7,7 +7,7 @@ import re
 import sys
 from pathlib import Path
 
-from elasticluster._node.run.submit import prepare_log, submit_or_explain
+from elasticluster._node.run.submit import prepare_log, submit_or_explain, suggest_setting
 from elasticluster.playbooks.nodelib import report, run
 
 PROLOGUE = """export ELASTICLUSTER_JOB=$(/bin/sed -n 's/^ClusterId = //p' "$_CONDOR_JOB_AD")
@@ -25,7 +25,8 @@ ADVICE = {  # the first match applies
     "proxy|credential": "This cluster has no grid or OAuth credentials, so remove the lines that use them.",
     "no such directory": "Include that directory in `--upload`, or remove `initialdir`.",
     "max_jobs_per_submission": (
-        "Queue fewer jobs, or raise that limit with `global_var_htcondor_conf` in the template."
+        "Queue fewer jobs, or raise the limit: "
+        + suggest_setting("global_var_htcondor_conf+=MAX_JOBS_PER_SUBMISSION: NUMBER")
     ),
     "failed to parse": "Each #CONDOR line must be a command such as `request_cpus = 2`.",
 }

@@ -3,11 +3,13 @@
 
 from __future__ import annotations
 
+import functools
 import re
 from collections import Counter
 from collections.abc import Callable
 
-from elasticluster._node.run.submit import LARGER_CLUSTER, list_choices
+from elasticluster._node.run.submit import get_kind, list_choices, suggest_larger_cluster, suggest_setting
+from elasticluster.playbooks.roles.slurm.files.drivers import PARTITION
 from elasticluster.playbooks.roles.slurm.files.query import (
     Fields,
     query,
@@ -16,10 +18,27 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     query_partitions,
 )
 
+TOO_LARGE = "node configuration|node count|more processors|can not be satisfied"
+SUBMISSION_ERROR_RE = re.compile(r"\b(?:sbatch|srun|salloc): error: (.*)")
+
 
 def query_workers() -> list[Fields]:
     """Return the workers, including those that the autoscaler may add."""
-    return [node for name, node in query_nodes().items() if name != "none"]
+    nodes = [node for name, node in query_nodes().items() if name != "none"]
+    return [node for node in nodes if node.get("Partitions") != PARTITION] or nodes
+
+
+def count_cpus(node: Fields) -> int:
+    return int(node.get("CPUEfctv", node["CPUTot"]))
+
+
+def find_largest_worker() -> Fields:
+    workers = query_workers() or [{"NodeName": "compute", "CPUTot": "1", "RealMemory": "0"}]
+    return max(workers, key=lambda node: (count_cpus(node), int(node["RealMemory"])))
+
+
+def suggest_for_workers(key: str, value: str) -> str:
+    return suggest_setting(f"{get_kind(find_largest_worker()['NodeName'])}{key}{value}")
 
 
 def list_values(field: str) -> list[str]:
@@ -42,7 +61,7 @@ def format_count(count: int, noun: str) -> str:
 
 
 def describe_size(node: Fields) -> str:
-    cpus = format_count(int(node.get("CPUEfctv", node["CPUTot"])), "CPU")
+    cpus = format_count(count_cpus(node), "CPU")
     memory = int(node["RealMemory"]) - int(node.get("MemSpecLimit", 0))
     size = f"{cpus}, {memory} MB of memory, {node['TmpDisk']} MB for --tmp"
     return size if node.get("Gres", "(null)") == "(null)" else f"{size}, {node['Gres']}"
@@ -51,7 +70,25 @@ def describe_size(node: Fields) -> str:
 def advise_size() -> str:
     sizes = Counter(map(describe_size, query_workers()))
     offers = [f"{format_count(count, 'worker')} ({size})" for size, count in sizes.items()]
-    return f"The cluster offers {' and '.join(offers) or 'no workers'}. {LARGER_CLUSTER}"
+    remedy = suggest_larger_cluster(find_largest_worker()["NodeName"])
+    return f"The cluster offers {' and '.join(offers) or 'no workers'}. {remedy}"
+
+
+@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def advise_task_size() -> str:
+    limit = f"--max-threads {count_cpus(find_largest_worker())}"
+    return f"{advise_size()} A driver may be able to limit its tasks, as Snakemake does with `{limit}`."
+
+
+def advise_partition(name: str) -> str:
+    name = name if re.fullmatch(r"[\w.-]+", name) else "NAME"
+    create = suggest_setting(f"global_var_slurm_partitions+={name}: {{}}")
+    return f"{list_choices('partitions', query_partitions(), '--partition')} To add it instead: {create}"
+
+
+def advise_feature() -> str:
+    choices = list_choices("features", list_values("AvailableFeatures"), "--constraint")
+    return f"{choices} To add it instead: {suggest_for_workers('_var_slurm_features', '+=NAME')}"
 
 
 def advise_gres() -> str:
@@ -59,7 +96,7 @@ def advise_gres() -> str:
         return f"The workers' generic resources are {resources}. Change --gres or --gpus to match."
     return (
         "No worker has a GPU or another generic resource. "
-        "Remove --gres and --gpus, or set a `flavor` with GPUs in the cluster's template."
+        f"Remove --gres and --gpus, or choose a flavor with GPUs: {suggest_for_workers('.flavor', '=FLAVOR')}"
     )
 
 
@@ -67,33 +104,36 @@ def advise_array() -> str:
     size = int(query_config()["MaxArraySize"])
     return (
         f"Expected indices such as 1-10, up to {size - 1} because `slurm_maxarraysize` is {size}. "
-        "For more, raise `global_var_slurm_maxarraysize` in the template's setup section."
+        f"For more: {suggest_setting('global_var_slurm_maxarraysize=NUMBER')}"
     )
 
 
 def advise_time() -> str:
     limits = query("sinfo", "--noheader", "--all", "--format=%R (%l)").splitlines()
-    return f"Request at most the partition's time limit: {', '.join(sorted({*limits}))}."
+    extend = suggest_setting("global_var_slurm_partitions+=PARTITION: {MaxTime: MINUTES}")
+    return (
+        f"Request at most the partition's time limit: {', '.join(sorted({*limits}))}. To raise it: {extend}"
+    )
 
 
 ADVICE: dict[str, Callable[[], str]] = {  # the first match applies
-    "invalid partition": lambda: list_choices("partitions", query_partitions(), "--partition"),
     "invalid account": lambda: list_choices("accounts", list_accounting("account", "Account"), "--account"),
     "invalid qos": lambda: list_choices("QOS names", list_accounting("qos", "Name"), "--qos"),
-    "invalid (preferred )?feature": lambda: list_choices(
-        "features", list_values("AvailableFeatures"), "--constraint"
-    ),
+    "invalid (preferred )?feature": advise_feature,
     "reservation is invalid": lambda: list_choices(
         "reservations", list_objects("Reservation"), "--reservation"
     ),
-    "invalid license": lambda: list_choices("licenses", list_objects("License"), "--licenses"),
+    "invalid license": lambda: (
+        f"{list_choices('licenses', list_objects('License'), '--licenses')} To add it instead: "
+        + suggest_setting("global_var_slurm_conf+=Licenses: NAME:COUNT")
+    ),
     "invalid node name": lambda: list_choices(
         "workers", (node["NodeName"] for node in query_workers()), "--nodelist and --exclude"
     ),
     "invalid generic resource|invalid gres|invalid trackable": advise_gres,
     "invalid job array": advise_array,
     "time limit is invalid": advise_time,
-    "node configuration|node count|more processors|can not be satisfied": advise_size,
+    TOO_LARGE: advise_size,
     "job dependency problem": lambda: "Remove --dependency, or name a job that exists on this cluster.",
     "invalid entry for --cluster": lambda: "Remove --clusters.",
     "unrecognized option|invalid option": lambda: "Remove it if it is another site's extension.",
@@ -105,4 +145,15 @@ def advise(options: list[str], error: str) -> str:
     wants_gpus = re.search(r"(?m)^(-G|--gpus|(--gres=)?gpu:|--gres=gpu)|\bn?gpus=", "\n".join(options))
     if "node configuration" in error and wants_gpus and not list_values("Gres"):
         return advise_gres()
+    if "invalid partition" in error.lower():
+        return advise_partition("".join(re.findall(r"invalid partition specified: (\S+)", error)[:1]))
     return next((advice() for pattern, advice in ADVICE.items() if re.search(pattern, error.lower())), "")
+
+
+def advise_tasks(output: str) -> list[str]:
+    """Return the advice for the submissions whose rejection a script's output shows."""
+    errors = [*dict.fromkeys(SUBMISSION_ERROR_RE.findall(output))]
+    if any("invalid partition specified" in error for error in errors):  # the next line only repeats it
+        errors = [error for error in errors if "Invalid partition name" not in error]
+    advice = (advise_task_size() if re.search(TOO_LARGE, e.lower()) else advise([], e) for e in errors[:10])
+    return [*dict.fromkeys(filter(None, advice))]

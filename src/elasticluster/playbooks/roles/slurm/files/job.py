@@ -14,6 +14,12 @@ from typing import Any
 
 from elasticluster._node.run.submit import MARKER
 from elasticluster.playbooks.nodelib import output, report, run
+from elasticluster.playbooks.roles.slurm.files.advice import (
+    advise_size,
+    advise_task_size,
+    advise_tasks,
+    advise_time,
+)
 from elasticluster.playbooks.roles.slurm.files.drivers import PARENT, PARTITION
 from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
@@ -39,6 +45,12 @@ ADVICE = {
     "InvalidAccount": "remove --account",
     "InvalidQOS": "remove --qos",
 }
+REMEDIES = {
+    "PartitionNodeLimit": advise_size,
+    "PartitionConfig": advise_size,
+    "PartitionTimeLimit": advise_time,
+}
+REJECTED = "BadConstraints"  # also the reason of a job that no worker is large enough for
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
 ORIGIN_RE = rf"^((SLURM_(ARRAY_)?JOB_ID|PBS_O_PARENT|{PARENT})=[0-9]+$|{MARKER}=/)"
@@ -79,8 +91,11 @@ def report_state(job: str) -> None:
     else:
         reasons = sorted({task["Reason"] for task in tasks if task["State"] in QUEUED} - {"None"})
         down = any(reason.startswith(("Nodes required", "ReqNodeNotAvail", "NodeDown")) for reason in reasons)
+        remedies = dict.fromkeys(REMEDIES[reason]() for reason in reasons if reason in REMEDIES)
         reasons = [f"{reason} ({ADVICE[reason]})" if reason in ADVICE else reason for reason in reasons]
-        report(state=state, nodes_down=down, jobs=len(jobs), reason=", ".join(reasons))
+        report(
+            state=state, nodes_down=down, jobs=len(jobs), reason=". ".join([", ".join(reasons), *remedies])
+        )
 
 
 def query_origins(jobs: Collection[str]) -> tuple[dict[str, list[str]], dict[str, str]]:
@@ -191,6 +206,8 @@ def describe_failure(task: Fields) -> str:
     code, _, signal = task["exit_code"].partition(":")
     if task["State"] != "FAILED":
         return f"Slurm reports {task['State']}"
+    if task["Reason"] == REJECTED:
+        return "Slurm rejected it, because no worker has the resources that it requested"
     return f"exit code {code}" if signal == "0" else f"Slurm reports {task['Reason']}"
 
 
@@ -229,6 +246,7 @@ def report_jobs(first: str) -> None:
                 "name": names.get(job, ""),
                 "state": state,
                 "error": error,
+                "advice": advise_task_size() if failed and failed["Reason"] == REJECTED else "",
                 "directory": tasks[0]["WorkDir"],
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
                 "tag": tags.get(job, ""),
@@ -267,6 +285,7 @@ if __name__ == "__main__":
         "kill": kill,
         "list": list_jobs,
         "jobs": report_jobs,
+        "advise": lambda: report(advice=advise_tasks(sys.stdin.read())),
         "verbs": lambda: report(verbs=[*VERBS]),
     }
     VERBS[sys.argv[1]](*sys.argv[2:])

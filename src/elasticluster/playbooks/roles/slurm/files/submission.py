@@ -18,7 +18,7 @@ from elasticluster._node.run.submit import (
     submit_or_explain,
 )
 from elasticluster.playbooks.nodelib import report
-from elasticluster.playbooks.roles.slurm.files.advice import advise
+from elasticluster.playbooks.roles.slurm.files.advice import advise, count_cpus, find_largest_worker
 from elasticluster.playbooks.roles.slurm.files.drivers import DRIVER_PROLOGUE, place_driver
 from elasticluster.playbooks.roles.slurm.files.query import query
 
@@ -79,6 +79,8 @@ def submit(wrapper: str) -> None:
             if not find_option(words, "-a", "--array"):
                 options, note = place_driver(script, find_option(words, "-p", "--partition"))
                 command += options
+                if options or note:
+                    os.environ["ELASTICLUSTER_WORKER_CPUS"] = str(count_cpus(find_largest_worker()))
         elif Path("/usr/local/libexec/pbs-job").exists():
             words = split_directives(map(str.lstrip, header), "#PBS")
             prepare_pbs_logs(words, Path(script).name)

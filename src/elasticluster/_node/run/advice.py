@@ -1,0 +1,44 @@
+"""Recognize missing software in a job's output. Python 3.8, standard library only."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+from elasticluster._node.run.submit import suggest_setting
+
+TAIL = 1 << 18  # bytes of each output file
+MAX_FILES = 8
+GROUPS = {  # the group that provides each command
+    **dict.fromkeys(("module", "ml", "gfortran", "mpicc", "mpicxx", "mpifort", "mpirun", "mpiexec"), "hpc"),
+    **dict.fromkeys(("conda", "activate"), "conda"),
+    **dict.fromkeys(("apptainer", "singularity"), "apptainer"),
+    **dict.fromkeys(("R", "Rscript"), "r"),
+}
+MISSING_RE = re.compile(r"(?m)[\s:](\w+): (?:command not found|not found|No such file or directory)$")
+UNKNOWN_MODULE = "The following module(s) are unknown"  # from Lmod
+
+
+def read_tail(directory: Path) -> str:
+    """Return the end of the output of the first few tasks."""
+    parts = []
+    for path in sorted(path for path in directory.iterdir() if path.suffix in (".out", ".err"))[:MAX_FILES]:
+        with path.open("rb") as file:
+            file.seek(max(file.seek(0, os.SEEK_END) - TAIL, 0))
+            parts.append(file.read(TAIL).decode(errors="replace"))
+    return "\n".join(parts)
+
+
+def advise_on_software(output: str) -> list[str]:
+    missing = {GROUPS[name]: name for name in MISSING_RE.findall(output) if name in GROUPS}
+    advice = [
+        f"The script did not find `{name}`. To install it: {suggest_setting(f'EVERY_KIND_groups+={group}')}"
+        for group, name in missing.items()
+    ]
+    if UNKNOWN_MODULE in output:
+        advice.append(
+            "The script loads a module that this cluster does not have. Delete its `module load` line, "
+            f"and install the program: {suggest_setting('global_var_common_packages+=PACKAGE')}"
+        )
+    return advice

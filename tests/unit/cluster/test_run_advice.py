@@ -1,0 +1,71 @@
+"""A node's advice, with the commands that the client completes."""
+
+from dataclasses import replace
+
+import pytest
+
+from elasticluster._node.run.advice import advise_on_software
+from elasticluster._node.run.submit import suggest_larger_cluster
+from elasticluster.cluster._run.advice import complete_advice
+from elasticluster.model import ClusterRecord, ComponentRef, RunRecord
+from elasticluster.playbooks.roles.slurm.files import advice
+
+NONE = ComponentRef(type="")
+SHARED = ClusterRecord(
+    uuid="1", name="mine", template="lab", cloud=NONE, setup=NONE, kinds=("frontend", "big")
+)
+RUN = RunRecord(name="mine", phase="job", script="/job.sh", results="/out", owns_cluster=True)
+
+
+def test_commands_name_the_template_and_the_command_that_applies_the_change():
+    text = complete_advice(suggest_larger_cluster("big003"), SHARED)
+    assert text.split("`")[1::2] == [
+        "elasticluster config set lab big.flavor=FLAVOR",
+        "elasticluster config set lab big_nodes=NUMBER",
+        "elasticluster start lab --name mine",
+    ]
+
+
+def test_elastic_kind_gets_its_maximum_and_an_overridden_key_gets_another_override():
+    cluster = replace(SHARED, runs=(RUN,), elastic={"big": None}, overrides={"big.flavor": "small"})
+    assert complete_advice(suggest_larger_cluster("big003"), cluster).split("`")[1::2] == [
+        "--set big.flavor=FLAVOR",
+        "elasticluster config set lab big_nodes_max=NUMBER",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("line", "group"),
+    [
+        ("job.sh: line 4: module: command not found", "hpc"),
+        ("job.sh: 4: conda: not found", "conda"),
+        ("job.sh: line 9: activate: No such file or directory", "conda"),
+    ],
+)
+def test_missing_command_names_its_group_for_every_kind(line, group):
+    (text,) = advise_on_software(f"before\n{line}\nsource: venv/bin/activate: No such file or directory\n")
+    assert f"lab frontend_groups+={group} big_groups+={group}`" in complete_advice(text, SHARED)
+
+
+def test_rejected_tasks_in_a_drivers_output_get_each_advice_once(monkeypatch):
+    def describe(name, cpus, partition):
+        return {
+            "NodeName": name,
+            "CPUTot": cpus,
+            "RealMemory": "900",
+            "TmpDisk": "0",
+            "Partitions": partition,
+        }
+
+    nodes = [describe("frontend001", "16", "drivers"), describe("big001", "2", "main")]
+    monkeypatch.setattr(advice, "query_nodes", lambda: {node["NodeName"]: node for node in nodes})
+    monkeypatch.setattr(advice, "query_partitions", lambda: {"main": "up"})
+    output = """The error message was sbatch: error: CPU count per node can not be satisfied
+    sbatch: error: Batch job submission failed: Requested node configuration is not available
+    srun: error: invalid partition specified: long
+    srun: error: Unable to allocate resources: Invalid partition name specified
+    srun: error: big001: task 0: Exited with exit code 1
+    """
+    size, partition = (complete_advice(text, SHARED) for text in advice.advise_tasks(output))
+    assert ("1 worker (2 CPUs" in size, "`--max-threads 2`" in size) == (True, True)
+    assert "config set lab 'global_var_slurm_partitions+=long: {}'" in partition
