@@ -23,6 +23,17 @@ SLURM_PACKAGES = (
     *("dnsmasq-base", "munge", "nftables", "slurm-client", "slurmctld", "slurmd"),
     *("mariadb-server", "slurm-wlm-mysql-plugin", "slurmdbd"),
 )
+HPC_PACKAGES = (
+    "gcc",
+    "g++",
+    "gfortran",
+    "libc6-dev",
+    "make",
+    "cmake",
+    "pkg-config",
+    "libopenmpi-dev",
+    "lmod",
+)
 GLUSTERFS_PACKAGES = ("glusterfs-server", "glusterfs-client")
 JAVA_PACKAGES = ("default-jre-headless", "nftables", "procps")
 _WITH_SLURM = """
@@ -71,6 +82,12 @@ def mpi_image(client: APIClient) -> str:
     """Return the Slurm image with MPI added."""
     base = slurm_image(client)
     return built(client, f"{base}_mpi", _WITH_MORE.format(base=base, packages=" ".join(MPI_PACKAGES)))
+
+
+def hpc_image(client: APIClient) -> str:
+    """Return the MPI image with the compilers and Lmod added."""
+    base = mpi_image(client)
+    return built(client, f"{base}_hpc", _WITH_MORE.format(base=base, packages=" ".join(HPC_PACKAGES)))
 
 
 def glusterfs_image(client: APIClient) -> str:
