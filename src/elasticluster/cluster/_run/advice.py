@@ -28,4 +28,5 @@ def complete_advice(text: str, cluster: ClusterRecord) -> str:
     completed = _COMMAND_RE.sub(complete, text)
     if completed == text or any(run.owns_cluster for run in cluster.runs):
         return completed
-    return f"{completed.rstrip('.')}. `{suggest_start(cluster.template, cluster.name)}` applies the change"
+    start = suggest_start(cluster.template, cluster.name)
+    return f"{completed.rstrip('.')}. To apply a changed setting, run `{start}`."

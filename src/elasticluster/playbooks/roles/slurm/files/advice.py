@@ -19,6 +19,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
 )
 
 TOO_LARGE = "node configuration|node count|more processors|can not be satisfied"
+REJECTED_TASK = "Slurm rejected a job that the script submitted."
 SUBMISSION_ERROR_RE = re.compile(r"\b(?:sbatch|srun|salloc): error: (.*)")
 
 
@@ -74,7 +75,6 @@ def advise_size() -> str:
     return f"The cluster offers {' and '.join(offers) or 'no workers'}. {remedy}"
 
 
-@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
 def advise_task_size() -> str:
     limit = f"--max-threads {count_cpus(find_largest_worker())}"
     return f"{advise_size()} A driver may be able to limit its tasks, as Snakemake does with `{limit}`."
@@ -156,4 +156,12 @@ def advise_tasks(output: str) -> list[str]:
     if any("invalid partition specified" in error for error in errors):  # the next line only repeats it
         errors = [error for error in errors if "Invalid partition name" not in error]
     advice = (advise_task_size() if re.search(TOO_LARGE, e.lower()) else advise([], e) for e in errors[:10])
-    return [*dict.fromkeys(filter(None, advice))]
+    return [f"{REJECTED_TASK} {text}" for text in dict.fromkeys(advice) if text]
+
+
+@functools.lru_cache(maxsize=None)  # noqa: UP033 - Python 3.8
+def advise_rejected_task(*, wants_gpus: bool) -> str:
+    """Return the advice for a job that Slurm lists although it has rejected it."""
+    return (
+        f"{REJECTED_TASK} {advise_gres() if wants_gpus and not list_values('Gres') else advise_task_size()}"
+    )

@@ -15,8 +15,8 @@ from typing import Any
 from elasticluster._node.run.submit import MARKER
 from elasticluster.playbooks.nodelib import output, report, run
 from elasticluster.playbooks.roles.slurm.files.advice import (
+    advise_rejected_task,
     advise_size,
-    advise_task_size,
     advise_tasks,
     advise_time,
 )
@@ -64,6 +64,7 @@ ORIGIN_FIELDS = (
     "EndTime",
     "WorkDir",
 )
+GPU_FIELDS = ("tres-per-node", "tres-per-job")
 SUDO = ("sudo", "-n") if os.getuid() else ()
 
 
@@ -211,10 +212,15 @@ def describe_failure(task: Fields) -> str:
     return f"exit code {code}" if signal == "0" else f"Slurm reports {task['Reason']}"
 
 
+def advise_on_failure(task: Fields) -> str:
+    wants_gpus = any("gpu" in task[field] for field in GPU_FIELDS)
+    return advise_rejected_task(wants_gpus=wants_gpus) if task["Reason"] == REJECTED else ""
+
+
 def report_jobs(first: str) -> None:
     known = json.load(sys.stdin)
     finished, classified = {*known["finished"]}, {*known["finished"], *known["unfinished"]}
-    rows = query_jobs("ArrayJobID", "JobID", "Reason", "Dependency", "exit_code", *ORIGIN_FIELDS)
+    rows = query_jobs("ArrayJobID", "JobID", "Reason", "Dependency", "exit_code", *GPU_FIELDS, *ORIGIN_FIELDS)
     names = {row["ArrayJobID"]: row["Name"] for row in query_jobs("ArrayJobID", "Name")}
     busy, arrays = any(map(is_active, rows)), {row["JobID"]: row["ArrayJobID"] for row in rows}
     groups: dict[str, list[Fields]] = {}
@@ -246,7 +252,7 @@ def report_jobs(first: str) -> None:
                 "name": names.get(job, ""),
                 "state": state,
                 "error": error,
-                "advice": advise_task_size() if failed and failed["Reason"] == REJECTED else "",
+                "advice": advise_on_failure(failed) if failed else "",
                 "directory": tasks[0]["WorkDir"],
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
                 "tag": tags.get(job, ""),
