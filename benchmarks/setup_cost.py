@@ -25,9 +25,11 @@ from measurement import HERE, context, new_user, quiet, run, verdict, write
 CLUSTER = "slurm"
 SMALL, LARGE, ADD, REPEAT, FULL = "small start", "large start", "add one", "repeated setup", "job on all"
 CPU = "CPU per extra worker"
+RELEASE = "753f52fc"  # 2.1.0
 GOALS = {  # maximum ratios, by version and baseline
     ("checkout", "59ff8519"): {CPU: 0.87, **dict.fromkeys((SMALL, LARGE, ADD, REPEAT), 1.1)},
     ("pull mode", "59ff8519"): {CPU: 0.3},
+    ("checkout", RELEASE): {CPU: 1},
 }
 
 
@@ -97,7 +99,7 @@ class Version:
 def export_commit(commit: str, directory: Path) -> Path:
     directory.mkdir()
     archive = str(directory / "src.tar")
-    quiet("git", "-C", str(HERE.parent), "archive", "--output", archive, commit, "src", "tests")
+    quiet("git", "-C", str(HERE.parent), "archive", "--output", archive, commit)
     quiet("tar", "-xf", archive, "-C", str(directory))
     return directory
 

@@ -37,12 +37,17 @@ _FOR_DOWNLOADS = ("SSL_CERT_", "UV_", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY")
 
 
 class Client:
-    """Runs the user's commands in the client's network namespace, and logs them to ``commands.log``."""
+    """Runs the user's commands in the client's network namespace, and logs them to ``commands.log``.
+
+    Attributes:
+        source: the source tree from which the wheel is built.
+    """
 
     def __init__(self, directory: Path, cloud: VirtualEc2) -> None:
         self._directory, self._cloud = directory, cloud
         self.home = directory / HOME.lstrip("/")
         self.log = directory / "commands.log"
+        self.source = ROOT
 
     def install(self) -> None:
         """Build the wheel, and install it and the account's credentials as the manual describes."""
@@ -55,7 +60,7 @@ class Client:
         (self._directory / "passwd").chmod(0o644)
         setup, uv = self.home / "setup", find_uv_bin()
         subprocess.run(
-            [uv, "build", "-q", "--wheel", "--python", sys.executable, "-o", setup, ROOT], check=True
+            [uv, "build", "-q", "--wheel", "--python", sys.executable, "-o", setup, self.source], check=True
         )
         shutil.copy(uv, setup)
         shutil.copy(ROOT / "requirements-dev.txt", setup)
