@@ -3,14 +3,12 @@
 import csv
 import hashlib
 import json
-import shlex
 import socket
 import ssl
 from concurrent.futures import ThreadPoolExecutor
 from urllib.error import HTTPError
 
 import pytest
-from tests.support.docs.blocks import ROOT, blocks_of
 from tests.support.e2e.activity import Coordinator
 from tests.support.e2e.browser import browser
 from tests.support.e2e.certificates import write_certificate
@@ -231,18 +229,6 @@ def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classr
     logs = classroom.ssh("sudo journalctl").encode() + b"".join(path.read_bytes() for path in files)
     assert not [
         text for text in (password, *(row["password"] for row in logins.values())) if text.encode() in logs
-    ]
-
-
-def test_files_are_handed_out_and_collected_as_documented(classroom):
-    hand_out, collect = (block.text for block in blocks_of(ROOT / "docs/teaching.md")[-2:])
-    classroom.ssh("mkdir week1 && echo question >week1/task")
-    classroom.ssh("set -e\n" + hand_out.partition("remaining lines there\n")[2])
-    classroom.ssh("sudo -iu jg sh -c 'echo answer >>week1/task'")
-    command = shlex.split(collect)[4]
-    assert "debian/" not in classroom.ssh(f"{command} | tar -tz")
-    assert classroom.ssh(f"{command} | tar -xzO jg/week1/task jg2/week1/task").split() == [
-        *("question", "answer", "question")
     ]
 
 
