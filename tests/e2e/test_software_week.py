@@ -131,7 +131,7 @@ def solve_assignment(course):
         for text in CELLS.values():
             window.click("//*[@data-command='notebook:run-cell-and-select-next']")
             wait_for(lambda: shows(window, text), 900)  # noqa: B023 - used at once
-        window.click("//*[@data-command='docmanager:save']")
+        window.click("//*[@data-jp-item-name='save']")
         wait_for(lambda: "on compute001" in course.ssh("sudo cat ~ada/week1/task.ipynb"))
 
         window.go(f"{url}hub/home")
@@ -148,10 +148,10 @@ def visit_as_assistant(course):
         window.click("//a[text()='Admin']")
         window.wait_for_text("emmy")
         window.go(f"{url}user/ada/lab/tree/week1/task.ipynb")
-        window.click("//*[@value='Authorize']")
+        window.click("//button[text()='Authorize']")
         wait_for(lambda: shows(window, "toolz 1.0.0 on compute001"), 300)
         window.go(f"{url}hub/admin")
-        window.click("//tr[.//*[@data-testid='user-name-div-ada']]//button[contains(., 'Stop Server')]")
+        window.click("//tr[.//span[text()='ada']]//button[contains(., 'Stop Server')]")
         wait_for(lambda: not course.ssh("pgrep -u ada python || :"))
 
 
@@ -219,7 +219,7 @@ def test_server_starts_although_its_user_has_broken_their_packages(course):
     student.run("import site; open(site.getusersitepackages() + '/tornado.py', 'w').write('1 / 0')")
     stop_server(student, "alan")
     student.start_server()
-    assert "ZeroDivisionError" in student.type_in_terminal("python -c 'import tornado'; rm -r .local")
+    assert "ZeroDivisionError" in student.type_in_terminal("python -c 'import tornado'; rm -r .local/lib")
 
 
 def stop_server(visitor, user):
