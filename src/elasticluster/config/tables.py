@@ -17,7 +17,7 @@ LOGIN_KEYS = (
         "image_user_sudo",
         "str",
         default="root",
-        help="user to become with sudo",
+        help="the user as whom your own playbook (`playbook_path`) runs its tasks, through sudo",
         unused=unused_without("image_sudo"),
     ),
     Key(
@@ -61,7 +61,13 @@ CLUSTER_KEYS = (
     Key("description", "str", help="summary that `list-templates` shows"),
     Key("ssh_to", "str", default="", help="node name or kind that `ssh` and `sftp` connect to"),
     Key("ssh_probe_timeout", "float", default=5.0, help="timeout per SSH attempt, in seconds"),
-    Key("ssh_proxy_command", "str", default="", help="SSH ProxyCommand; supports %h, %p, %r, %n and %i"),
+    Key(
+        "ssh_proxy_command",
+        "str",
+        default="",
+        help="command through which SSH reaches the nodes, such as `ssh -W %h:%p gate`. It can contain %h, "
+        "%p, %r, %n and %i",
+    ),
     Key(
         "start_timeout",
         "float",
@@ -97,13 +103,22 @@ NODE_KEYS = (
         "cluster gets its own",
     ),
     Key("image_user", "str", help="SSH login user; overrides [login/…]"),
-    Key("image_userdata", "str", help="boot script; overrides [login/…]"),
+    Key(
+        "image_userdata",
+        "str",
+        help="script that a node runs as root when it first boots; overrides the one in [login/…]",
+    ),
 )
 
 LIMIT_KEYS = (
     Key("lifetime", "duration", minimum=60, help="time after which the nodes power off"),
     Key("pause_when_idle", "duration", minimum=60, help="idle time after which the nodes power off"),
-    Key("budget", "float", minimum=0.01, help="estimated instance cost at which the nodes power off"),
+    Key(
+        "budget",
+        "float",
+        minimum=0.01,
+        help="amount that the nodes may cost in total. They power off when their estimated cost reaches it",
+    ),
 )
 
 AUTOSCALER_KEYS = (
@@ -164,7 +179,11 @@ OPEN_PORTS_FROM = Key(
 
 KIND_KEYS = (
     Key("hourly_cost", "float", minimum=0, help="price of one node per hour; overrides the cloud's price"),
-    Key("scale_down_after", "duration", help="idle time after which an elastic node is removed; 5m if unset"),
+    Key(
+        "scale_down_after",
+        "duration",
+        help="how long a worker may be idle before the autoscaler removes it; 5m if unset",
+    ),
     OPEN_PORTS,
     OPEN_PORTS_FROM,
 )

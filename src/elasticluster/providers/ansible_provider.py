@@ -44,8 +44,16 @@ SETUP_KEYS = (
     Key("playbook_path", "path", help="custom playbook to run instead of the bundled one"),
     Key("before", "path", help="playbook to run before the main playbook"),
     Key("after", "path", help="playbook to run after the main playbook"),
-    Key("setup_mode", "str", choices=MODES, help="`pull` lets workers configure themselves; `auto` if unset"),
-    Key("storage_path", "folder", help="directory in which to save the inventory"),
+    Key(
+        "setup_mode",
+        "str",
+        choices=MODES,
+        help="where Ansible runs: on your computer (`push`) or on each worker (`pull`). With `auto`, the "
+        "default, ElastiCluster chooses",
+    ),
+    Key(
+        "storage_path", "folder", help="directory in which to save Ansible's inventory, which lists the nodes"
+    ),
     Key("ansible_command", "str", help="command to run instead of ansible-playbook"),
     Key("ansible_extra_args", "str", help="extra arguments for ansible-playbook, with shell quoting"),
     Key("ansible_module_dir", "folder", help="directory of extra Ansible modules"),
