@@ -142,6 +142,16 @@ def test_every_resume_charges_a_flavor_that_the_frontend_has_no_price_for(lab):
         assert "is exhausted" in lab.run("resume a").output
 
 
+def test_pause_that_is_only_a_guess_does_not_date_the_loss_of_a_worker(lab):
+    lab.reports_stops = True
+    lab.start(pause_when_idle="1h", compute_nodes_max=4, autoscaler="manual")
+    lab.switch(STOPPED, FRONTEND)
+    lab.wait(2)
+    lab.switch(TERMINATED, WORKER)
+    assert lab.bill.total(lab.uuid) > 0.1
+    assert lab.total == ("at most", pytest.approx(2, abs=0.05))
+
+
 def test_budget_holds_across_stops_that_no_command_saw(lab):
     lab.start(budget=20)
     lab.wait(8)

@@ -18,6 +18,7 @@ from elasticluster.engine.operation import Context
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, InstanceState, NodeRecord, NodeState
 
+_GUESS = "probably idle"
 _MARKER_RE = re.compile(r"elasticluster-power-off (lifetime|budget|idle) ([0-9]{1,12})\b")
 
 
@@ -84,14 +85,15 @@ def _find_pause(survey: Survey, context: Context, witness: str, reported: float 
     passed = [key for time, key in deadlines if time <= (stopped_at or span.off or now)]
     is_deadline_certain = passed and (stopped_at or passed[0] == "lifetime")  # idling would save the budget
     if cluster.limits.pause_when_idle and not is_deadline_certain:
-        return Pause("idle" if reported else "probably idle", stopped_at)
+        return Pause("idle" if reported else _GUESS, stopped_at)
     return Pause(passed[0], stopped_at, is_doubtful=bool(console)) if passed else Pause()
 
 
 def _explain_stop(survey: Survey, node: NodeRecord, pause: Pause) -> Stop:
     cluster, span = survey.cluster, survey.list_spans(node)[-1]
     deadlines, coordinator = list_deadlines(cluster), cluster.timers.coordinator
-    bounds = [pause.time, *(time + SERVER_DELAY for time, _ in deadlines)]
+    paused_at = 0 if pause.reason == _GUESS else pause.time  # somebody may have stopped only the witness
+    bounds = [paused_at, *(time + SERVER_DELAY for time, _ in deadlines)]
     bounds = [] if node.name in cluster.undelivered_limits else bounds
     latest = min([span.off, *(time for time in bounds if time >= span.seen)])
     due = next((time for time, limit in deadlines if limit == pause.reason), pause.time)
@@ -103,7 +105,7 @@ def _explain_stop(survey: Survey, node: NodeRecord, pause: Pause) -> Stop:
     is_as_expected = survey.find(node.name) or (terminates and survey.find(coordinator))
     if was_left_paused or was_off_before or not (survey.ids[node.name] and is_as_expected):
         return Stop(latest)
-    may_be_earlier = not pause.time and bool(cluster.limits.pause_when_idle or pause.is_doubtful)
+    may_be_earlier = not paused_at and bool(cluster.limits.pause_when_idle or pause.is_doubtful)
     return Stop(latest, is_likely=not may_be_earlier, is_pending=may_be_earlier)
 
 
