@@ -614,14 +614,28 @@ def test_run_fails_for_refused_uploads_even_if_other_jobs_keep_its_cluster(world
     assert (world.run("run a job.sh").code, list_states(world)) == (255, RUNNING)
 
 
-def test_results_on_a_worker_that_an_outdated_mirror_lacks_keep_the_cluster_running(world, scratch):
+@pytest.mark.parametrize("path", ["/scratch/x", "/dev/shm/x"])  # noqa: S108
+def test_results_on_a_worker_that_an_outdated_mirror_lacks_keep_the_cluster_running(world, scratch, path):
     managed = Managed(world)
     world.ok("start a")
     managed.grow(1)
     managed.cut_off()
     handle = Handle.of(world.creator().load_cluster("a"))
     with handle.lock(Wait.ANYONE, IfChanged.RELOAD):
-        losses = find_losses(handle, Jobs(), results="they were not fetched", paths=["/scratch/x"])
+        losses = find_losses(handle, Jobs(), results="they were not fetched", paths=[path])
         assert [*losses.nodes] == ["a new compute node"]
         keep(handle, losses)
     assert list_states(world) == RUNNING
+
+
+@pytest.mark.parametrize(("path", "is_suspected"), [("/var/results", True), ("/home/results", False)])
+def test_worker_that_an_outdated_mirror_lacks_may_hold_results_without_scratch_space(
+    world, path, is_suspected
+):
+    managed = Managed(world)
+    world.ok("start a")
+    managed.grow(1)
+    managed.cut_off()
+    handle = Handle.of(world.creator().load_cluster("a"))
+    with handle.lock(Wait.ANYONE, IfChanged.RELOAD):
+        assert bool(find_losses(handle, Jobs(), paths=[path])) == is_suspected

@@ -107,7 +107,8 @@ def find_losses(
         store: whether to store the findings with the nodes. Otherwise, this needs no lock.
     """
     record = handle.record
-    if not (record.node_storage or any(node.unsaved_paths for node in record.nodes)):
+    has_data = record.node_storage or any(node.unsaved_paths for node in record.nodes)
+    if not has_data and (handle.mirror.is_writable or not paths):
         return Losses(results=results, jobs=jobs)
     operation, names = Operation(record, handle.context()), [node.name for node in record.nodes]
     try:

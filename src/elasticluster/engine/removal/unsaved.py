@@ -151,10 +151,9 @@ def guess_unrecorded(
     kinds, findings = {*cluster.elastic} if listing is None else {item.tags.kind for item in new}, {}
     for kind in sorted(kinds & cluster.elastic.keys()):
         node = NodeRecord(name=kind, spec=cluster.elastic[kind].spec)
-        mount = get_scratch(cluster, node)
         findings[kind] = Unsaved(
             uploads=f"{_UNKNOWN}: it cannot be asked" if has_writable_bucket(cluster, node) else "",
-            paths=tuple(path for path in paths if mount and is_below(path, mount)),
+            paths=tuple(filter(_may_be_local, paths)),
         )
     return {kind: unsaved for kind, unsaved in findings.items() if unsaved}
 
@@ -337,12 +336,16 @@ def _describe_uploads(cluster: ClusterRecord, node: NodeRecord, uploads: Uploads
     return Unsaved(uploads=f"{_UNKNOWN}: {uploads.error}" if may_have_some else "")
 
 
+def _may_be_local(path: str) -> bool:
+    return path.startswith("/") and not is_below(path, HOME)
+
+
 def _find_results(operation: Operation, node: NodeRecord, new: Sequence[str]) -> tuple[tuple[str, ...], bool]:
     """Return the paths that lead to results on the node's own disks, and whether the node has answered."""
     mount, patterns = get_scratch(operation.cluster, node), list_run_patterns(operation.cluster)
     stored = [path for path in node.unsaved_paths if path not in patterns]
     paths = (*dict.fromkeys((*stored, *(path for path in new if mount or path == RUN_LINKS))),)
-    targets = {path: "" for path in stored if path.startswith("/") and not is_below(path, HOME)}
+    targets = {path: "" for path in stored if _may_be_local(path)}
     try:
         return paths and find_on_disks(operation, node, paths, targets=targets), True
     except (KeypairError, ReadinessError):
