@@ -320,6 +320,28 @@ class NodeStorage:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class BackupTarget:
+    """Where a cluster's backups go.
+
+    Attributes:
+        path: the bucket's name, optionally followed by ``/PREFIX``; empty if backups have been turned off.
+        endpoint: the URL of an S3-compatible store, or empty.
+        key: None if the record was exported without its secrets.
+    """
+
+    service: Literal["s3", "gs"] = "s3"
+    path: str = ""
+    endpoint: str = ""
+    region: str = ""
+    key: BucketKey | None = None
+
+    @property
+    def location(self) -> str:
+        """The value of the ``backup`` key."""
+        return f"{self.service}:{self.path}" if self.path else ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Limits:
     """Configured spending limits. Durations are in seconds, and None means unlimited.
 
@@ -657,6 +679,7 @@ class ClusterRecord(_NodeIndex):
         has_worked: whether a setup has ever succeeded. Until then, there are no settings to protect.
         waiting_edit: the latest edit, if the record has the last settings that worked in its place.
         fallback: None once every node kind has been set up with the record's settings.
+        backup: None if the template has never had backups.
     """
 
     uuid: str
@@ -703,6 +726,7 @@ class ClusterRecord(_NodeIndex):
     has_worked: bool = False
     waiting_edit: WaitingEdit | None = None
     fallback: Fallback | None = None
+    backup: BackupTarget | None = None
 
     @property
     def paused(self) -> bool:

@@ -4,7 +4,7 @@ import math
 import warnings
 from pathlib import Path
 
-from tests.simulation import alerts, classroom, console, edits, reports, reruns
+from tests.simulation import alerts, backups, classroom, console, edits, reports, reruns
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
 from tests.simulation.job_output import JobOutput
@@ -34,6 +34,7 @@ TURNS = [
     "use_second_computer",
     "end_and_restart",
     *alerts.TURNS,
+    *backups.TURNS,
     *classroom.TURNS,
     *console.TURNS,
     *edits.TURNS,
@@ -61,6 +62,7 @@ class Semester(LongLived, Sequence):
         self.alerts = alerts.Alerts(self)
         self.outlive_controller = JobOutput(self).outlive_controller
         self.teach_class = classroom.Classroom(self).teach_class
+        self.rely_on_backups = backups.Backups(self).rely_on_backups
         self.use_console = console.Console(self).use_console
         self.edits = edits.Edits(self)
         self.fail_edit = self.edits.fail_edit

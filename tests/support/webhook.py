@@ -11,13 +11,13 @@ HANG = 0
 
 
 @contextlib.contextmanager
-def serve(handler):
+def serve(handler, address="127.0.0.1"):
     """Run an HTTP server with this handler class, and yield its URL."""
     handler.log_message = lambda *_: None
-    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+    with ThreadingHTTPServer((address, 0), handler) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
-            yield f"http://127.0.0.1:{server.server_port}"
+            yield f"http://{address}:{server.server_port}"
         finally:
             server.shutdown()
 
@@ -33,7 +33,7 @@ class Webhook:
 
 
 @contextlib.contextmanager
-def webhook():
+def webhook(address="127.0.0.1"):
     receiver, finished = Webhook(), threading.Event()
 
     class Handler(BaseHTTPRequestHandler):
@@ -48,7 +48,7 @@ def webhook():
             self.send_header("Location", "/elsewhere")
             self.end_headers()
 
-    with serve(Handler) as url:
+    with serve(Handler, address) as url:
         receiver.url = f"{url}/hooks/{TOKEN}"
         try:
             yield receiver

@@ -97,9 +97,10 @@ def _collect_storage_values(configuration: Configuration, section: str) -> dict[
     """Return a section's keys for scratch space and buckets, with the key file's path made absolute."""
     raw = configuration.section(section, lambda _: False)
     values = {key.name: raw[key.name] for key in NODE_STORAGE_KEYS if key.name in raw}
-    if path := values.get("bucket_key_file"):
-        origin = configuration.problem(section, "bucket_key_file", "").at.path
-        values["bucket_key_file"] = absolute_path(path, Path(origin).parent)
+    for name in ("bucket_key_file", "backup_key_file"):
+        if path := raw.get(name):
+            origin = configuration.problem(section, name, "").at.path
+            values[name] = absolute_path(path, Path(origin).parent)
     return values
 
 

@@ -29,6 +29,8 @@ GROUPS = {
     "use a cluster": (
         Entry("run", "run:RunJob", "Run a job script on a new cluster and fetch its results."),
         Entry("cp", "copy:CopyFiles", "Copy files to or from a cluster."),
+        Entry("backup", "backups:BackUp", "Back up /home and the volumes, or list the backups."),
+        Entry("restore", "backups:Restore", "Restore files from a backup."),
         Entry("ssh", "remote:SshFrontend", "Log in to a node or run a command on it."),
         Entry("sftp", "remote:SftpFrontend", "Open an SFTP session to the cluster's frontend."),
         Entry("open", "pages:OpenPage", "Open a cluster's web interface in the browser."),

@@ -31,6 +31,16 @@ if TYPE_CHECKING:
     from elasticluster.model import ClusterRecord
 
 
+def read_answer(question: str) -> str:
+    """Prompt for a line, and return it. It is empty if standard input has ended."""
+    sys.stderr.write(f"{question} ")
+    sys.stderr.flush()
+    answer = sys.stdin.readline()
+    if not answer.endswith("\n") or not sys.stdin.isatty():
+        say("")  # the terminal did not echo a newline
+    return answer
+
+
 class AbstractCommand(ABC):
     """Base class for built-in and plugin commands.
 
@@ -152,11 +162,7 @@ class AbstractCommand(ABC):
         """Prompt unless ``--yes`` was given; raise ConfirmationRefused if the user declines."""
         if getattr(self.params, "yes", False):  # plugin commands may not define --yes
             return
-        sys.stderr.write(f"{question} [y/N] ")
-        sys.stderr.flush()
-        answer = sys.stdin.readline()
-        if not answer.endswith("\n") or not sys.stdin.isatty():
-            say("")  # the terminal did not echo a newline
+        answer = read_answer(f"{question} [y/N]")
         if not answer:
             raise ConfirmationRefused(
                 "Confirmation required, but standard input ended without an answer.",

@@ -7,6 +7,7 @@ or removed.
 from __future__ import annotations
 
 import json
+from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.model import ClusterRecord, NodeRecord
@@ -69,6 +70,7 @@ def status_data(status: Status) -> dict[str, Any]:
         "problems": [*status.problems],
         "warnings": [*status.warnings],
         "last_activity": activity,
+        "backup": status.backup and asdict(status.backup),
         "paused_by": status.paused_by or None,
         "cost": _cost_to_json(status.cost) if status.cost else None,
         "limits": _limits_to_json(status.cluster),

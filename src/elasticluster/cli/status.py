@@ -189,6 +189,7 @@ def format_status(status: Status) -> str:
         *format_spent(cluster, status.cost),
         *format_forecast(cluster),
         *_format_activity(status),
+        *_format_backup(status),
         "",
         format_table(nodes),
         "",
@@ -240,6 +241,14 @@ def _format_activity(status: Status) -> list[str]:
     if status.activity is None:
         return []
     return [f"Last activity:    {status.activity.description} ({status.activity.age} s ago)"]
+
+
+def _format_backup(status: Status) -> list[str]:
+    if status.backup is None:
+        return []
+    from elasticluster.cli.backups import describe_last_backup
+
+    return [f"Last backup:      {describe_last_backup(status.backup)}"]
 
 
 def _format_conclusion(status: Status) -> list[str]:

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import print_autoscaler
-from elasticluster.cli.command import Command, say
+from elasticluster.cli.backups import describe_last_backup, print_backup
+from elasticluster.cli.command import Command, read_answer, say
 from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
 from elasticluster.cli.hosts import add_yes_option, format_release
 from elasticluster.cli.limits import format_spent
@@ -51,10 +52,16 @@ class Stop(Command):
             help="Delete the cluster's record even if some instances could not be destroyed.",
         )
         parser.add_argument("--wait", action="store_true", help="Wait until all instances have terminated.")
+        final = parser.add_mutually_exclusive_group()
+        final.add_argument(
+            "--backup", action="store_true", help="Make a final backup first, and stop only if it succeeds."
+        )
+        final.add_argument("--no-backup", action="store_true", help="Do not offer a final backup.")
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._backups import find_server
         from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import stop
 
@@ -63,7 +70,9 @@ class Stop(Command):
         print_unfinished_runs(self, cluster.record)
         with self.show_progress() as cluster.listener:
             plan = workflow.plan(dry_run=params.dry_run, list_jobs=params.dry_run or not params.yes)
-        impact = self._describe_impact(cluster, plan)
+        if params.backup:
+            find_server(Handle.of(cluster))  # rejects a cluster without backups
+        impact = [*self._describe_impact(cluster, plan), *self._describe_backup(plan)]
         if params.dry_run:
             impact += format_spent(cluster.record, cluster.estimate_cost())
             print(render.format_stop_plan(cluster.record, plan.instances, impact))
@@ -77,12 +86,36 @@ class Stop(Command):
             if releases
             else f"Do you want to destroy cluster `{cluster.name}` with {nodes} data?"
         )
+        if self._wants_backup(plan):
+            say("Making a final backup …")
+            print_backup(workflow.back_up())
         self._started = True
         with self.show_progress() as cluster.listener:
             spent = format_spent(cluster.record, workflow.apply())
         outcome = "was stopped, and its hosts were released" if releases else "was destroyed"
         print("\n".join([*spent, f"Cluster `{cluster.name}` {outcome}."]))
         return 0
+
+    def _describe_backup(self, plan: Shutdown) -> list[str]:
+        if plan.backup is None:
+            return []
+        lines = [f"The backups are kept. Last backup: {describe_last_backup(plan.backup)}."]
+        if plan.backup.error:
+            lines.append(f"A later backup has failed: {plan.backup.error}")
+        if self.params.backup:
+            lines.append("A final backup is made first.")
+        elif self.params.yes or self.params.no_backup or self.params.dry_run or plan.backup.unknown:
+            lines.append(
+                "Later changes are in no backup. `--backup` makes a final one, on a running cluster."
+            )
+        return lines
+
+    def _wants_backup(self, plan: Shutdown) -> bool:
+        """Only a clear no declines the offer."""
+        params = self.params
+        if params.backup or params.no_backup or params.yes or plan.backup is None or plan.backup.unknown:
+            return bool(params.backup)
+        return read_answer("Make a final backup first? [Y/n]").strip().lower() not in ("n", "no")
 
     def _describe_impact(self, cluster: Cluster, plan: Shutdown) -> list[str]:
         if plan.impact is None:

@@ -17,16 +17,20 @@
 
 from elasticluster.cluster._access import JobResult
 from elasticluster.cluster._autoscaler import Autoscaler, ScalingStatus
+from elasticluster.cluster._backups import Backup, RestoreResult
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._guest_copy import GuestCopy
 from elasticluster.cluster._handout import Credentials, Handout
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._run.run import Run, RunResult
 from elasticluster.cluster._with import ClusterKeptWarning
+from elasticluster.engine.backups import BackupStatus
 from elasticluster.naming import NodeNamingPolicy
 
 __all__ = [
     "Autoscaler",
+    "Backup",
+    "BackupStatus",
     "Cluster",
     "ClusterKeptWarning",
     "Credentials",
@@ -35,6 +39,7 @@ __all__ = [
     "JobResult",
     "Node",
     "NodeNamingPolicy",
+    "RestoreResult",
     "Run",
     "RunResult",
     "ScalingStatus",

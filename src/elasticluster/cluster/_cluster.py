@@ -17,7 +17,7 @@ from typing import Any, Literal, Self, overload
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
 from elasticluster._settings.masking import drop_secrets
-from elasticluster.cluster import _access, _notifications, _steps, _with
+from elasticluster.cluster import _access, _backups, _notifications, _steps, _with
 from elasticluster.cluster._access import JobResult, StrPath
 from elasticluster.cluster._arguments import (
     DEFAULT_KEY_NAME,
@@ -28,6 +28,7 @@ from elasticluster.cluster._arguments import (
     parse_timeout,
     resolve_key_paths,
 )
+from elasticluster.cluster._backups import Backup, RestoreResult
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._guest_copy import GuestCopy
 from elasticluster.cluster._handle import DEFAULT_INTERVAL, Handle, Wait
@@ -43,6 +44,7 @@ from elasticluster.cluster._workflows.resize import Resize, ResizeRequest, rejec
 from elasticluster.engine import resize, start, stop
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine._accounting.totals import Cost
+from elasticluster.engine.backups import BackupStatus
 from elasticluster.engine.bake import Baked, Kept, list_baked
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Listener
@@ -706,6 +708,39 @@ class Cluster(DictAccessMixin):
             ClusterError: a sender cannot reach the receiver, or the receiver rejected its message.
         """
         return _notifications.send_test_messages(self._handle)[0]
+
+    def back_up(self) -> BackupStatus:
+        """Back up ``/home`` and the volumes now, and wait for that.
+
+        :meth:`stop` makes no final backup, so call this before it.
+
+        Raises:
+            ConfigurationError: the cluster has no ``backup`` location.
+            ReadinessError: the node that serves ``/home`` is paused or unreachable.
+            ClusterError: the backup has failed, or lacks some files.
+        """
+        return _backups.back_up(self._handle)
+
+    def list_backups(self) -> list[Backup]:
+        """Return the backups at the cluster's ``backup`` location, of any cluster. The oldest comes first."""
+        return _backups.list_backups(self._handle)
+
+    def restore(
+        self, *paths: StrPath, backup: str | None = None, to: StrPath | None = None, overwrite: bool = False
+    ) -> RestoreResult:
+        """Restore files from a backup, with their owners and permissions. Nothing is deleted.
+
+        Args:
+            paths: absolute, or relative to the login user's home directory. Without any, all is restored.
+            backup: a backup's ID. The default is the latest backup that has the paths.
+            to: a new directory on the cluster, to restore the files into instead of their original places.
+            overwrite: replace existing files with those in the backup.
+
+        Raises:
+            UsageError: the ID is unknown, or is needed because several clusters have made backups there.
+            ClusterError: the backup lacks a path, or the restore has failed.
+        """
+        return _backups.restore(self._handle, paths, backup=backup, to=to, overwrite=overwrite)
 
     def stop(self, force: bool = False, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
         """Destroy all instances and shared resources, and delete the cluster's record.

@@ -81,7 +81,19 @@ def _check_view(handle: Handle, view: View) -> Status:
         return replace(status, service=read_service_status(handle, reachable=reachable))
     status = read_status(view.record, handle.context(), service=read_service_status(handle))
     waiting = "" if status.operation else WorkingFiles(handle).describe_waiting()
-    return replace(status, warnings=(*view.warnings, *filter(None, [waiting])))
+    return replace(
+        status, warnings=(*view.warnings, *filter(None, [waiting, _describe_failed_backup(status)]))
+    )
+
+
+def _describe_failed_backup(status: Status) -> str:
+    if not (status.backup and status.backup.error):
+        return ""
+    name = status.cluster.name
+    return (
+        f"The last backup of cluster '{name}' has failed: {status.backup.error}\n"
+        f"To try again: {CommandLine('backup', name)}"
+    )
 
 
 def _read_view(handle: Handle) -> View:

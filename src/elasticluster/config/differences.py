@@ -18,6 +18,7 @@ from elasticluster._settings.masking import (
 )
 from elasticluster._util.hostlist import parse_hosts
 from elasticluster._util.parsing import format_duration, truncate
+from elasticluster.config.backup import merge_backup, pair_backup
 from elasticluster.config.clouds import strip_cloud_secrets
 from elasticluster.config.former_users import find_former_users
 from elasticluster.config.guests import keep_guests
@@ -166,6 +167,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
         limits=template.limits,
         node_storage=merge_node_storage(record, template.node_storage),
         autoscaler=template.merge_autoscaler(record),
+        backup=merge_backup(record.backup, template.backup),
         notify_url=template.notify_url or (None if record.notify_url is None else ""),
         former_users=find_former_users(record, template.setup),
         former_groups=find_former_groups(record, template.setup.args.get("groups", {})),
@@ -241,6 +243,7 @@ def _pair_values(
         if stored.get(name, "") is not None:  # None marks a secret that is not stored
             yield name, stored.get(name), wanted.get(name), Disposition.APPLIED
     yield from _pair_open_ports(record, target)
+    yield from ((*values, Disposition.SET_UP) for values in pair_backup(record.backup, target.backup))
     yield "notify_url", record.notify_url, target.notify_url, Disposition.SET_UP
     yield "setup provider", record.setup.type, target.setup.type, Disposition.SET_UP
     stored, wanted = _flatten_setup(record.setup.args), _flatten_setup(target.setup.args)

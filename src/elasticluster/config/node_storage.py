@@ -64,13 +64,13 @@ def parse_bucket(text: str) -> Bucket:
         )
     return Bucket(
         service=cast("Literal['s3', 'gs']", match[1]),
-        path=_parse_path(match[2]),
+        path=parse_bucket_path(match[2]),
         mount=parse_mount_point(match[3]),
         access=cast("Literal['rw', 'ro', 'public']", match[4] or "rw"),
     )
 
 
-def _parse_path(text: str) -> str:
+def parse_bucket_path(text: str) -> str:
     path = text.rstrip("/")
     name, *parts = path.split("/")
     if not _NAME_RE.fullmatch(name):
@@ -121,7 +121,7 @@ class _KindResolver:
     def resolve(self, cloud: ComponentRef, setup: ComponentRef) -> NodeStorage:
         scratch = self._parse("scratch", lambda text: self._claim(parse_mount_point(text)), "")
         buckets: tuple[Bucket, ...] = self._parse("buckets", self._parse_buckets, ())
-        if setup.type not in ("", "ansible") or _has_custom_playbook(setup):
+        if not uses_bundled_playbook(setup):
             message = "requires the bundled playbook; use `before` or `after` instead of replacing it"
             self._report.problems += [
                 self._entries[name].problem(message)
@@ -133,8 +133,8 @@ class _KindResolver:
         return NodeStorage(
             scratch=scratch,
             buckets=buckets,
-            endpoint=self._parse("bucket_endpoint", _parse_endpoint, ""),
-            region=self._parse("bucket_region", _parse_region, ""),
+            endpoint=self._parse("bucket_endpoint", parse_endpoint, ""),
+            region=self._parse("bucket_region", parse_region, ""),
             key=self._parse("bucket_key_file", lambda path: _read_key(path, buckets, cloud), None),
         )
 
@@ -179,33 +179,40 @@ def pair_node_storage(stored: ClusterRecord, wanted: ClusterRecord) -> Iterator[
             yield f"bucket_key_file of {kind} nodes", old.key and "previous key", new.key and "new key"
 
 
-def _has_custom_playbook(setup: ComponentRef) -> bool:
-    if not setup.args.get("playbook_path"):
+def uses_bundled_playbook(setup: ComponentRef) -> bool:
+    if setup.type not in ("", "ansible"):
         return False
+    if not setup.args.get("playbook_path"):
+        return True
     from elasticluster.setup.settings import custom_playbook
 
-    return bool(custom_playbook(setup.args["playbook_path"]))
+    return not custom_playbook(setup.args["playbook_path"])
 
 
-def _parse_endpoint(text: str) -> str:
+def parse_endpoint(text: str) -> str:
     match = _ENDPOINT_RE.fullmatch(text)
     if not match or not 0 < int(match[2] or 1) < 2**16:
         raise ValueError("expected a URL such as https://HOST:PORT, without a user name or password")
     return text
 
 
-def _parse_region(text: str) -> str:
+def parse_region(text: str) -> str:
     if not re.fullmatch(r"[\w.-]+", text, re.ASCII):
         raise ValueError(f"expected a region such as eu-west-1, not {quote(text)}")
     return text
 
 
-def _read_key(path: str, buckets: Collection[Bucket], cloud: ComponentRef) -> BucketKey | None:
-    """Return the key, unless the kind's buckets have no use for it."""
+def read_dedicated_key(path: str, cloud: ComponentRef) -> BucketKey:
     key = read_bucket_key(path)
     if any(value in (key.secret, path) for value in cloud.args.values()):
         raise ValueError(
             f"holds the credentials of [cloud/{cloud.section}], which must never reach a node; "
             "create a key that can access only the buckets"
         )
+    return key
+
+
+def _read_key(path: str, buckets: Collection[Bucket], cloud: ComponentRef) -> BucketKey | None:
+    """Return the key, unless the kind's buckets have no use for it."""
+    key = read_dedicated_key(path, cloud)
     return key if any(item.service == key.service and item.access != "public" for item in buckets) else None

@@ -18,6 +18,8 @@ def redact_record(
     removed = {f"secrets.{name}" for name in record.secrets}
     if record.notify_url:
         removed.add("notify_url")
+    if record.backup and record.backup.key:
+        removed.add("backup_key_file")
     removed |= {f"{kind}.bucket_key_file" for kind, storage in record.node_storage.items() if storage.key}
 
     def redact(path: str, table: Mapping[str, Json], keys: Mapping[str, Key] = {}) -> dict[str, Json]:
@@ -46,6 +48,7 @@ def redact_record(
         secrets={},
         notify_url=None if record.notify_url else record.notify_url,
         node_storage={kind: replace(storage, key=None) for kind, storage in record.node_storage.items()},
+        backup=record.backup and replace(record.backup, key=None),
         extra=redact("cluster", record.extra),
         waiting_edit=None,  # these two have copies of the settings, with secrets of their own
         fallback=None,

@@ -12,6 +12,7 @@ from itertools import islice
 from elasticluster._settings.keys import Key
 from elasticluster._util.parsing import quote, split_list
 from elasticluster._util.spelling import closest_match
+from elasticluster.config.backup import resolve_backup
 from elasticluster.config.check import (
     LOGIN_NODE_KEYS,
     Values,
@@ -194,7 +195,8 @@ class TemplateResolver:
         storage = resolve_node_storage(template, self._cluster, self._kind_sections, taken, self.report)
         if cloud_section and login_section:
             self._check_effects(template, cloud_section, login_section)
-        return replace(template, node_storage=storage)
+        template = replace(template, node_storage=storage)
+        return replace(template, backup=resolve_backup(template, self._cluster.entries, values, self.report))
 
     def _check_effects(self, template: Template, cloud: Section, login: Section) -> None:
         """Warn about the keys that other settings leave without effect."""

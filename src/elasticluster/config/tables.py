@@ -51,6 +51,13 @@ ANSIBLE_KEYS = (
 
 NOTIFY_URL = Key("notify_url", "str", secret=True, help="webhook for messages about limits, scaling and runs")
 
+BACKUP_KEYS = (
+    Key("backup", "str", help="bucket for daily backups of /home and the volumes, as s3:NAME/PREFIX or gs:…"),
+    Key("backup_key_file", "path", help="credentials for that bucket", unused=unused_without("backup")),
+    Key("backup_endpoint", "str", help="URL of its S3-compatible store", unused=unused_without("backup")),
+    Key("backup_region", "str", help="region of that S3 bucket", unused=unused_without("backup")),
+)
+
 REFERENCES = ("cloud", "login", "setup")
 """The keys that name a template's other sections."""
 
@@ -84,6 +91,7 @@ CLUSTER_KEYS = (
     ),
     Key("volumes", "list", help="persistent volumes, as NAME:GB:/MOUNT/POINT"),
     NOTIFY_URL,
+    *BACKUP_KEYS,
     Key(
         "thread_pool_max_size",
         "int",
@@ -196,7 +204,8 @@ CLOUD_FEATURES: Mapping[str, str] = {
 """Node keys that only some providers declare, with what the others lack."""
 
 _OPT_IN_NAMES = frozenset(
-    key.name for key in (NOTIFY_URL, *LIMIT_KEYS, *AUTOSCALER_KEYS, *KIND_KEYS, *NODE_STORAGE_KEYS)
+    key.name
+    for key in (NOTIFY_URL, *BACKUP_KEYS, *LIMIT_KEYS, *AUTOSCALER_KEYS, *KIND_KEYS, *NODE_STORAGE_KEYS)
 ).union(CLOUD_FEATURES)
 
 STORAGE_KEYS = (

@@ -10,6 +10,7 @@ from typing import Self
 from elasticluster.config.problems import Problem
 from elasticluster.exceptions import UsageError
 from elasticluster.model import (
+    BackupTarget,
     ClusterRecord,
     ComponentRef,
     ElasticKind,
@@ -67,6 +68,7 @@ class Template:
     limits: Limits = field(default_factory=Limits)
     autoscaler: ManagedAutoscaler | None = None
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
+    backup: BackupTarget | None = None
     notify_url: str | None = field(default=None, repr=False)
     warnings: tuple[Problem, ...] = field(default=(), compare=False)
 
@@ -103,6 +105,7 @@ class Template:
             limits=self.limits,
             node_storage=self.node_storage,
             autoscaler=self.autoscaler,
+            backup=self.backup,
             notify_url=self.notify_url,
         )
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine._accounting.totals import Cost, estimate_cost
+from elasticluster.engine.backups import BackupStatus, read_backup_status
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
@@ -79,6 +80,7 @@ class Status:
         service: the managed autoscaler's status; None if the cluster has none.
         stale: why the record on the frontend could not be read, and the age of the copy used instead.
         other_instances: the instances that have the cluster's tag, but belong to none of its nodes.
+        backup: the outcome of the backups; None if the cluster makes none.
         warnings: what the user should know, although it does not make the cluster unhealthy.
     """
 
@@ -96,6 +98,7 @@ class Status:
     changed_by: str = ""
     other_instances: tuple[Instance, ...] = ()
     warnings: tuple[str, ...] = ()
+    backup: BackupStatus | None = None
 
     @property
     def state(self) -> ClusterState:
@@ -235,6 +238,7 @@ def read_status(
         service=service,
         stale=stale,
         other_instances=inventory.others,
+        backup=read_backup_status(current, context, {name for name in probed if not probed[name].failure}),
     )
 
 

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from elasticluster.engine.interfaces.hosts import Footprint
 from elasticluster.model import ClusterRecord, Json, NodeRecord
 from elasticluster.setup.accounts import count_guests, read_gids, read_users
+from elasticluster.setup.backups import describe_backup_footprint
 from elasticluster.setup.home import find_controller, find_home_server
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.storage import describe_footprint
@@ -81,6 +82,7 @@ def list_footprints(settings: Settings, cluster: ClusterRecord) -> dict[str, Foo
             _describe_accounts(variables[node.kind], cluster.former_users),
             *_describe_systems(settings, node.kind, variables[node.kind]),
             describe_footprint(cluster, node.kind),
+            describe_backup_footprint(cluster, settings, node),
             _SSH_TRUST,
             _BASE,
         )

@@ -21,6 +21,7 @@ from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.ssh_targets import build_ssh_targets, login_node
 from elasticluster.model import Json, NodeRecord, SshTarget
 from elasticluster.setup.authority import get_public_key, host_certificates
+from elasticluster.setup.backups import add_backup_request, build_backup_group, list_backup_systems
 from elasticluster.setup.fabric import describe_fabric, list_fabric_systems
 from elasticluster.setup.home import find_controller, find_home_server, resolve_home_server
 from elasticluster.setup.open_ports import describe_ports
@@ -65,20 +66,28 @@ def inventory(job: SetupJob, settings: Settings) -> dict[str, Json]:
         "all": {
             "hosts": hosts,
             "vars": {**_build_connection_vars(job, settings), **role_vars},
-            "children": children | build_storage_group(job.cluster, nodes),
+            "children": children
+            | build_storage_group(job.cluster, nodes)
+            | build_backup_group(job.cluster, settings, nodes),
         }
     }
 
 
-def build_run_inventory(job: SetupJob, **variables: Json) -> dict[str, Json]:
+def build_run_inventory(
+    job: SetupJob, settings: Settings | None = None, /, **variables: Json
+) -> dict[str, Json]:
     """Build the per-run inventory, which holds secrets and distinguishes new from existing nodes.
 
     Nodes being set up get freshly signed host certificates. The CA's private key is never included.
+    Without `settings`, neither is the key for backups.
     """
     resizing = bool(job.joining or job.leaving)
     nodes = get_active_nodes(job)
     already_set_up = [node.name for node in nodes if resizing and node.name not in job.joining]
-    hosts, trust_vars = _build_ssh_trust(job, [node for node in nodes if node.name not in already_set_up])
+    new = [node for node in nodes if node.name not in already_set_up]
+    hosts, trust_vars = _build_ssh_trust(job, new)
+    if settings:
+        hosts = add_backup_request(hosts, job.cluster, settings, new)
     return {
         "all": {
             "hosts": add_bucket_keys(hosts, job.cluster, nodes),
@@ -215,6 +224,7 @@ def _describe_cluster(
             *list_storage_systems(job.cluster),
             *list_spot_systems(job.cluster, settings),
             *(_describe_system(system, groups) for system in systems),
+            *list_backup_systems(job.cluster),
         ],
         "storage": describe_storage(job),
         "login_kind": login.kind if (login := login_node(job.cluster)) else "",

@@ -284,7 +284,7 @@ def _write_inventories(
     nodes = stored_path or run_dir / "inventory.json"
     nodes.parent.mkdir(parents=True, exist_ok=True)
     _write_json(nodes, inventory(job, settings))
-    _write_json(run_dir / "run.json", build_run_inventory(job, **playbook_run.variables))
+    _write_json(run_dir / "run.json", build_run_inventory(job, settings, **playbook_run.variables))
     paths = [nodes, run_dir / "run.json"]
     if sockets:
         paths.append(run_dir / "tunnels.json")

@@ -33,7 +33,7 @@ def describe_storage(job: SetupJob) -> dict[str, Json]:
         kind: {
             "scratch": storage.scratch,
             "local_disks": asdict(job.local_disks),
-            "buckets": [{**asdict(item), "path": _hide_templates(item.path)} for item in storage.buckets],
+            "buckets": [{**asdict(item), "path": hide_templates(item.path)} for item in storage.buckets],
             "endpoint": storage.endpoint,
             "region": storage.region,
         }
@@ -41,7 +41,7 @@ def describe_storage(job: SetupJob) -> dict[str, Json]:
     }
 
 
-def _hide_templates(path: str) -> str:
+def hide_templates(path: str) -> str:
     """Percent-encode whatever Ansible would evaluate. The role's program decodes it."""
     return path.replace("%", "%25").replace("{", "%7B")
 

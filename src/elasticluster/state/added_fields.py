@@ -54,7 +54,7 @@ def _list_version_9(cluster: dict[str, Json]) -> _Additions:
         is_set_up and bool(cluster.get("secrets")) and not has_failed
     )
     yield cluster, {"has_worked": has_worked, "waiting_edit": None, "fallback": None}
-    yield cluster, {"kept_runs": []}
+    yield cluster, {"kept_runs": [], "backup": None}
     yield from ((run, {"attempt": 1, "is_kept": False}) for run in _find(cluster, "runs"))
     for interval in _find(cluster, "unconfirmed_intervals"):
         yield interval, {"instance": "", "charged": False}

@@ -98,6 +98,13 @@ def glusterfs_image(client: APIClient) -> str:
     )
 
 
+def backup_image(client: APIClient, release: str) -> str:
+    """Return a node image with the packages for backups, and the ACL tools."""
+    base = ensure(Engine(), release)
+    recipe = _WITH_MORE.format(base=base, packages="restic rclone ca-certificates acl")
+    return built(client, f"elasticluster/test:backup_{base.partition(':')[2]}", recipe)
+
+
 def java_image(client: APIClient) -> str:
     """Return a node image with the Java packages that the Hadoop and Spark roles install."""
     base = ensure(Engine(), "debian-13")

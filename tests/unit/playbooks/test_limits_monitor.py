@@ -1,6 +1,7 @@
 """Idle detection and deadline sharing. The monitor only writes files; it never powers anything off."""
 
 import os
+from types import SimpleNamespace
 
 import pytest
 
@@ -204,3 +205,14 @@ def test_idle_shells_and_editor_servers_are_not_treated_as_user_activity(session
             name=name, parent=parent, command=command.replace(" ", "\0"), terminal=bool(terminal)
         )
     assert bool(monitor.find_busy_process(processes, processes, 10)) == busy
+
+
+@pytest.mark.parametrize(("state", "delay"), [("inactive", 600), ("activating", monitor.BACKUP_SECONDS)])
+def test_idle_pause_waits_for_one_backup_but_not_forever(tmp_path, monkeypatch, state, delay):
+    node, verbs = Node(tmp_path / "node"), []
+    monkeypatch.setattr(monitor, "BACKUP_UNIT", tmp_path)
+    result = SimpleNamespace(stdout=f"{state}\n")
+    monkeypatch.setattr(monitor, "run_command", lambda _program, verb, *_: verbs.append(verb) or result)
+    node.sample(100, "jobs")
+    assert next(now for now in range(160, 9000, 600) if node.sample(now)) == 160 + delay
+    assert verbs.count("start") == 1

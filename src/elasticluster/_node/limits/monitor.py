@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 
 from elasticluster._node.limits.probes import Probe
 from elasticluster._node.limits.sessions import AUTOMATIC, BASHRC, SshSessions, Terminals
+from elasticluster.playbooks.nodelib import run as run_command
 
 STATE = Path("/var/lib/elasticluster-limits")
 RUN = Path("/run/elasticluster-limits")
@@ -33,6 +34,8 @@ OLD_CLIENT_SECONDS = 3600  # how long a query from a release up to 2.1.0 disable
 FINISHED = "finished"  # a file in RUN, which the autoscaler touches while only a run's results are left
 FINISHED_SECONDS = 60  # how long that is valid
 FINISHED_IDLE_LIMIT = 120  # the idle limit meanwhile
+BACKUP_UNIT = Path("/etc/systemd/system/elasticluster-backup.service")
+BACKUP_SECONDS = 1800  # how long a backup may delay an idle pause
 SHELLS = {"sh", "bash", "dash", "zsh", "ksh", "csh", "tcsh", "fish"}
 EDITOR_DIRECTORIES = ("/.vscode-server", "/.vscodium-server", "/.cursor-server")
 USER_IDS = range(1000, 60000)
@@ -221,6 +224,7 @@ class Monitor:
         self._config, self._state, self._run = config, state, run
         self._last_active = now
         self._reported, self._has_workers = "", False
+        self._backed_up_after, self._backup_deadline = 0.0, 0.0
 
     def listen(self, address: str = "") -> socketserver.TCPServer:
         """Start and return a server that responds to the workers' polls in a background thread."""
@@ -284,7 +288,21 @@ class Monitor:
         self._last_active = max(self._last_active, awake_until)
         self.time_left = self._last_active + self._shorten(self.idle_limit, now) - now
         if self.time_left <= (-REPORT_SECONDS if self._has_workers else 0):
-            self.verdict = self.verdict or now
+            self.verdict = self.verdict or (None if self._awaits_backup(now) else now)
+
+    def _awaits_backup(self, now: float) -> bool:
+        """Start one backup per idle period, and return whether the pause should wait for it.
+
+        A backup is not activity, or a daily one would keep a cluster with a longer idle limit on forever.
+        """
+        if not BACKUP_UNIT.exists():
+            return False
+        if self._backed_up_after != self._last_active:
+            self._backed_up_after, self._backup_deadline = self._last_active, now + BACKUP_SECONDS
+            run_command("systemctl", "start", "--no-block", BACKUP_UNIT.name)
+            return True
+        is_running = run_command("systemctl", "is-active", BACKUP_UNIT.name).stdout.strip() == "activating"
+        return is_running and now < self._backup_deadline
 
     def _shorten(self, idle_limit: float, now: float) -> float:
         with contextlib.suppress(OSError):

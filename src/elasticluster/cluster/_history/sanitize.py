@@ -33,8 +33,8 @@ def find_secrets(record: ClusterRecord, access: ComponentRef) -> set[str]:
     names = [name for name, key in _get_cloud_keys(record).items() if key.secret]
     secrets = collect_secrets(*tables, *(spec.extra for spec in record.specs), names=names)
     secrets |= collect_secrets({"notify_url": record.notify_url})
-    keys = (storage.key for storage in record.node_storage.values() if storage.key)
-    secrets |= {text for key in keys for text in (key.id, key.secret)}
+    keys = [*(storage.key for storage in record.node_storage.values()), record.backup and record.backup.key]
+    secrets |= {text for key in keys if key for text in (key.id, key.secret)}
     if record.waiting_edit:  # the output of its failed setup may have them
         edited = replace(record.with_settings(record.waiting_edit.settings), waiting_edit=None)
         secrets |= find_secrets(edited, access)

@@ -15,6 +15,7 @@ from elasticluster.cluster._usage.totals import load_totals
 from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine._accounting.totals import Cost
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.backups import BackupStatus, read_backup_status
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.operation import reject_bake_cluster
@@ -38,6 +39,7 @@ class Shutdown:
         instances: the instances that a stop destroys; empty unless this is a dry run.
         erased: a sentence about each scratch space that a pause erases.
         history_loss: why a stop would lose the frontend's history, if it would.
+        backup: the outcome of the backups so far, if a stop's cluster makes any.
     """
 
     jobs: Mapping[str, str] | None = None
@@ -45,6 +47,7 @@ class Shutdown:
     instances: StopPlan = field(default_factory=StopPlan)
     erased: tuple[str, ...] = ()
     history_loss: HistoryLoss | None = None
+    backup: BackupStatus | None = None
 
 
 class Stop:
@@ -64,7 +67,22 @@ class Stop:
             if handle.record.uses_existing_hosts
             else read_stop_impact(handle.record, handle.context()),
             history_loss=handle.mirror.find_history_loss(),
+            backup=read_backup_status(handle.record, handle.context()),
         )
+
+    def back_up(self) -> BackupStatus:
+        """Make a final backup. The caller must not go on if this raises an error."""
+        try:
+            return self.handle.cluster.back_up()
+        except ElastiClusterError as error:
+            name = self.handle.name
+            steps = [f"To resume it: {CommandLine('resume', name)}"] if self.handle.record.paused else []
+            steps.append(f"To stop it without a final backup: {CommandLine('stop', name, '--no-backup')}")
+            deleted = "" if self.handle.record.uses_existing_hosts else " (this deletes its data)"
+            raise ClusterError(
+                f"Cluster '{name}' was not stopped, because its final backup has failed. {error.message}",
+                hint="\n".join(steps) + deleted,
+            ) from error
 
     def apply(self) -> Cost:
         """Destroy everything that the cluster has now, which may be more than the plan listed.

@@ -11,6 +11,12 @@ from elasticluster.model import ClusterRecord, NodeSpec
 
 def check_storage(cluster: ClusterRecord, provider: object) -> None:
     """Raise an error unless every node, present or future, can have its kind's scratch space and buckets."""
+    key = None if cluster.bake else cluster.backup and cluster.backup.key
+    if key and isinstance(provider, BucketAccessProvider) and provider.is_own_key(key.id):
+        raise ConfigurationError(
+            "`backup_key_file` holds the credentials that manage your cloud, which must never reach a node.",
+            hint="Create a key that can access only the bucket for the backups.",
+        )
     checked: list[NodeSpec] = []
     specs = [node.spec for node in cluster.nodes if node.staying]
     for spec in (*specs, *(kind.spec for kind in cluster.elastic.values())):

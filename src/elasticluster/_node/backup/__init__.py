@@ -1,0 +1,1 @@
+"""Backups of /home and the volumes. Python 3.8, standard library only."""

@@ -1,0 +1,254 @@
+"""The restic repository in the bucket, which several clusters may share."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import socket
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from elasticluster.playbooks.roles.elasticluster_storage.files.buckets import (
+    Bucket,
+    build_rclone_config,
+    explain,
+    probe,
+    summarize,
+)
+
+SETTINGS = Path("/etc/elasticluster/backup/settings.json")
+STATE = Path("/var/lib/elasticluster-backup")
+CACHE = Path("/var/cache/elasticluster-backup")
+PASSWORD = "elasticluster"  # noqa: S105 - public, because a generated one would be deleted with the cluster
+STALE_SECONDS = 1800  # restic's own rule; a running process renews its lock every five minutes
+INCOMPLETE = "incomplete"
+_UNREADABLE_FILES = 3  # restic's exit status
+_QUERY_SECONDS = 600
+
+
+class BackupError(Exception):
+    """A request has failed. The message is for the user."""
+
+
+class Settings(NamedTuple):
+    """What setup has installed.
+
+    Attributes:
+        series: identifies this node of this cluster. Only its own snapshots ever expire.
+        volumes: the mount points of the cluster's volumes.
+        reserves_ids: whether a restore may create placeholder accounts; None leaves that to the node.
+    """
+
+    cluster: str
+    series: str
+    login: str
+    service: str
+    path: str
+    endpoint: str
+    region: str
+    key: dict[str, str]
+    volumes: list[str]
+    notify_url: str = ""
+    reserves_ids: bool | None = None
+
+    @property
+    def location(self) -> str:
+        return f"{self.service}:{self.path}"
+
+    @property
+    def roots(self) -> list[str]:
+        """The directories that are backed up."""
+        return sorted({"/home", *self.volumes})
+
+    @property
+    def bucket(self) -> Bucket:
+        return Bucket(self.service, self.path, "", "rw", self.endpoint, self.region, self.key)
+
+
+class Snapshot(NamedTuple):
+    id: str
+    time: float
+    cluster: str
+    series: str
+    paths: list[str]
+    is_complete: bool
+
+
+def write_file(path: Path, text: str) -> None:
+    """Replace a file in a private directory, in a way that survives a power failure."""
+    path.parent.parent.mkdir(exist_ok=True)
+    path.parent.mkdir(mode=0o700, exist_ok=True)
+    temporary = path.with_suffix(".new")
+    with temporary.open("w") as file:
+        file.write(text)
+        file.flush()
+        os.fsync(file.fileno())
+    temporary.replace(path)
+
+
+def parse_time(text: str) -> float:
+    return datetime.strptime(re.sub(r"\.\d+", "", text), "%Y-%m-%dT%H:%M:%S%z").timestamp()
+
+
+def escape_pattern(path: str) -> str:
+    return re.sub(r"[\\*?\[]", r"\\\g<0>", path)
+
+
+def _rename_keys(message: str) -> str:
+    """Adapt a message about a mounted bucket."""
+    message = message.replace(", or mount the bucket with :ro", "")
+    return re.sub(r"\bbucket_(?=key_file|endpoint|region)", "backup_", message)
+
+
+@contextlib.contextmanager
+def open_repository(settings: Settings) -> Iterator[Repository]:
+    """Raise BackupError if the bucket is unusable, because restic would keep retrying."""
+    if problem := probe(settings.bucket, write=False):
+        raise BackupError(_rename_keys(problem))
+    with tempfile.TemporaryDirectory(dir="/run") as directory:
+        config = Path(directory, "rclone.conf")
+        config.write_text(build_rclone_config(settings.bucket))
+        yield Repository(settings, config)
+
+
+class Repository:
+    """Runs restic, which reaches the bucket through rclone. It uses only what restic 0.12 supports."""
+
+    def __init__(self, settings: Settings, rclone_config: Path) -> None:
+        self._settings, self._remote = settings, f"bucket:{settings.path}"
+        self._environment = {
+            **os.environ,
+            "RCLONE_CONFIG": str(rclone_config),
+            "RCLONE_IGNORE_CHECKSUM": "true",  # see `build_rclone_command`
+            "RESTIC_REPOSITORY": f"rclone:{self._remote}",
+            "RESTIC_PASSWORD": PASSWORD,
+            "RESTIC_CACHE_DIR": str(CACHE),
+        }
+
+    def prepare(self) -> None:
+        """Check that the bucket is writable and private, and create the repository if there is none."""
+        marker = f"{self._remote}/.elasticluster-check-{self._settings.series}"
+        self._run_rclone("copyto", "--no-check-dest", "/etc/os-release", marker, "--copy-links")
+        self._run_rclone("deletefile", marker)
+        self.require_privacy()
+        if not self._run_rclone("lsf", f"{self._remote}/keys/"):
+            self._run_restic("init")
+        self.list_snapshots()
+
+    def require_privacy(self) -> None:
+        if not probe(self._settings.bucket._replace(access="public", key={}), write=False):
+            raise BackupError(
+                f"anyone can list {self._settings.location} without a key, so a backup there would not be "
+                "private: turn off the bucket's public access, or choose another bucket"
+            )
+
+    def list_snapshots(self) -> list[Snapshot]:
+        """Return the snapshots that ElastiCluster has made, the oldest first."""
+        snapshots = []
+        for item in json.loads(self._run_restic("snapshots", "--no-lock", "--json")) or []:
+            tags = dict(tag.partition("=")[::2] for tag in item.get("tags") or ())
+            if "cluster" in tags:
+                paths = [path for path in item["paths"] if STATE not in Path(path).parents]
+                details = (tags["cluster"], item["hostname"], paths, INCOMPLETE not in tags)
+                snapshots.append((item["time"], Snapshot(item["id"][:8], parse_time(item["time"]), *details)))
+        return [snapshot for _, snapshot in sorted(snapshots, key=lambda pair: (pair[1].time, pair[0]))]
+
+    def back_up(self, paths: Sequence[str], excluded: Sequence[str]) -> tuple[str, list[str]]:
+        """Return the new snapshot's ID, and an error for each file that it lacks. `excluded` has patterns."""
+        labels = (f"--host={self._settings.series}", f"--tag=cluster={self._settings.cluster}")
+        options = (*labels, *(f"--exclude={pattern}" for pattern in excluded))
+        result = self._run_with_lock("backup", *options, *paths)
+        saved = re.search(r"(?m)^snapshot (\w{8})\w* saved", result.stdout)
+        if not saved or result.returncode not in (0, _UNREADABLE_FILES):
+            raise self._explain("backup", result)
+        errors = re.findall(r"(?m)^error: (.*)", result.stderr) if result.returncode else []
+        if result.returncode and not errors:
+            errors = [summarize(self._settings.bucket, result.stderr)]
+        return saved[1], [error for error in errors if "no such file" not in error]  # it was just deleted
+
+    def mark_incomplete(self, snapshot: str) -> None:
+        self._run_with_lock("tag", f"--add={INCOMPLETE}", snapshot)
+
+    def forget(self, snapshots: Sequence[str]) -> bool:
+        """Delete snapshots and their data. Return False if another process is using the repository."""
+        result = self._run_with_lock("forget", "--prune", *snapshots)
+        if result.returncode and "already locked" not in result.stderr:
+            raise self._explain("forget", result)
+        return not result.returncode
+
+    def remove_stale_locks(self) -> None:
+        """Remove the expired locks, and that of this node's last process, which must have ended.
+
+        `restic unlock` would remove another cluster's live lock, because the nodes have the same host names.
+        """
+        process = STATE / "process"
+        ours = (socket.gethostname(), process.read_text() if process.exists() else "")
+        for name in self._run_restic("list", "locks", "--no-lock").split():
+            with contextlib.suppress(BackupError):  # its owner has just removed it
+                lock = json.loads(self._run_restic("cat", "lock", name, "--no-lock"))
+                is_expired = time.time() - parse_time(lock["time"]) > STALE_SECONDS
+                if is_expired or (lock["hostname"], str(lock["pid"])) == ours:
+                    self._run_rclone("deletefile", f"{self._remote}/locks/{name}")
+
+    def contains(self, snapshot: str, path: str) -> bool:
+        lines = self._run_restic("ls", "--no-lock", "--json", snapshot, path).split("\n")
+        return any(json.loads(line).get("path") == path for line in lines if line)
+
+    def read_json(self, snapshot: str, path: Path) -> Any:
+        return json.loads(self._run_restic("dump", "--no-lock", snapshot, str(path)))
+
+    def extract(self, snapshot: str, paths: Sequence[str], directory: Path) -> None:
+        """Restore `paths` below an empty directory. It takes no lock, so that none can prevent a restore."""
+        patterns = (f"--include={escape_pattern(path)}" for path in paths)
+        self._run_restic("restore", "--no-lock", f"--target={directory}", *patterns, snapshot)
+
+    def _start(self, *command: str) -> subprocess.Popen[str]:
+        pipes: dict[str, Any] = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE}
+        return subprocess.Popen(
+            command, env=self._environment, stderr=subprocess.PIPE, errors="replace", **pipes
+        )
+
+    def _run_with_lock(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        process = self._start("restic", *arguments)
+        with contextlib.suppress(OSError):  # a full disk must not prevent a backup
+            write_file(STATE / "process", str(process.pid))
+        return _finish(process)
+
+    def _run_restic(self, *arguments: str) -> str:
+        result = _finish(self._start("restic", *arguments))
+        if result.returncode:
+            raise self._explain(arguments[0], result)
+        return result.stdout
+
+    def _run_rclone(self, *arguments: str) -> str:
+        options = ("--retries=1", "--low-level-retries=3")
+        result = _finish(self._start("timeout", str(_QUERY_SECONDS), "rclone", *options, *arguments))
+        if result.returncode and "directory not found" not in result.stderr:
+            raise BackupError(_rename_keys(explain(self._settings.bucket, result.stderr, writing=True)))
+        return result.stdout
+
+    def _explain(self, action: str, result: subprocess.CompletedProcess[str]) -> BackupError:
+        location = self._settings.location
+        if "already locked" in result.stderr:
+            return BackupError(
+                f"another process has locked {location}; if it has died, its lock expires within 30 minutes"
+            )
+        if "wrong password" in result.stderr:
+            return BackupError(
+                f"{location} holds a restic repository with another password: use a new prefix"
+            )
+        causes = re.findall(r"(?m)^(?:ignoring error|Fatal:).*", result.stderr)
+        cause = summarize(self._settings.bucket, causes[0] if causes else result.stderr[-500:])
+        return BackupError(f"`restic {action}` failed: {cause or f'exit status {result.returncode}'}")
+
+
+def _finish(process: subprocess.Popen[str]) -> subprocess.CompletedProcess[str]:
+    stdout, stderr = process.communicate()
+    return subprocess.CompletedProcess(process.args, process.returncode, stdout, stderr)

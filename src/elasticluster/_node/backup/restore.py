@@ -1,0 +1,193 @@
+"""Restore files. They go to a private directory first, so that nobody sees them with a wrong owner."""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import os
+import posixpath
+import pwd
+import shutil
+import tempfile
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from elasticluster._node.backup.accounts import MANIFEST, Owners, describe_accounts
+from elasticluster._node.backup.merge import (
+    Merge,
+    count_files,
+    open_directory,
+    remove_acls,
+    translate_owners,
+)
+from elasticluster._node.backup.repository import (
+    BackupError,
+    Repository,
+    Settings,
+    Snapshot,
+    open_repository,
+)
+from elasticluster.playbooks.roles.common.files.guests import DIRECTORY
+from elasticluster.playbooks.roles.common.files.owners import HOME, Survey, list_mounts, reserve
+
+STAGING = ".elasticluster-restore-"
+LOCK = Path("/run/elasticluster-restore.lock")
+MAX_LISTED = 20
+
+
+def require_volumes(settings: Settings) -> None:
+    """An empty mount point must not pass for the volume."""
+    if missing := [volume for volume in settings.volumes if Path(volume).resolve() not in list_mounts()]:
+        raise BackupError(f"the volume at {missing[0]} is not mounted; run `setup` to mount it")
+
+
+@contextlib.contextmanager
+def _lock() -> Iterator[None]:
+    with os.fdopen(os.open(LOCK, os.O_WRONLY | os.O_CREAT, 0o600), "w") as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BackupError("another restore is still running; repeat this one when it has ended") from None
+        yield
+
+
+def is_restoring() -> bool:
+    with contextlib.suppress(BackupError), _lock():
+        return False
+    return True
+
+
+def _is_within(path: Path, directory: Path) -> bool:
+    return path == directory or directory in path.parents
+
+
+def _find_root(path: Path, roots: Sequence[Path]) -> Path | None:
+    return max((root for root in roots if _is_within(path, root)), default=None)
+
+
+@contextlib.contextmanager
+def _stage(root: Path) -> Iterator[Path]:
+    """Yield an empty private directory on a file system, and delete those of interrupted restores."""
+    for leftover in root.glob(f"{STAGING}*"):
+        if leftover.lstat().st_uid == os.geteuid() and not leftover.is_symlink():
+            shutil.rmtree(leftover)
+    with tempfile.TemporaryDirectory(prefix=STAGING, dir=root) as directory:
+        remove_acls(Path(directory))  # the restored files would inherit them
+        tree = Path(directory, "tree")
+        tree.mkdir()
+        yield tree
+
+
+def choose_snapshot(repository: Repository, candidates: Sequence[str], paths: Sequence[Path]) -> Snapshot:
+    """Return the newest of the candidates that has all the paths."""
+    snapshots = [snapshot for snapshot in repository.list_snapshots() if snapshot.id in candidates]
+    missing = None
+    for snapshot in reversed(snapshots):
+        missing = next((path for path in paths if not repository.contains(snapshot.id, str(path))), None)
+        if missing is None:
+            return snapshot
+    if missing is None:
+        raise BackupError("the backup has just expired")
+    subject = f"backup {snapshots[0].id} does not have" if len(snapshots) == 1 else "no backup has"
+    raise BackupError(f"{subject} {' and '.join(map(str, paths)) if snapshots[1:] else missing}")
+
+
+def restore(settings: Settings, request: dict[str, Any]) -> dict[str, Any]:
+    """Restore the request's ``paths`` from one of its ``candidates``, and return what was done."""
+    home = pwd.getpwnam(settings.login).pw_dir
+
+    def resolve(text: str) -> Path:
+        relative = text[2:] if text == "~" or text.startswith("~/") else text
+        path = Path("/", posixpath.normpath(posixpath.join(home, relative)).lstrip("/"))
+        return HOME.resolve() / path.relative_to(HOME) if _is_within(path, HOME) else path  # it may be a link
+
+    require_volumes(settings)
+    paths = [resolve(text) for text in request["paths"]]
+    with _lock(), open_repository(settings) as repository:
+        snapshot = choose_snapshot(repository, request["candidates"], paths)
+        owners = Owners(repository.read_json(snapshot.id, MANIFEST), describe_accounts(settings.login))
+        job = _Restore(settings, repository, snapshot, owners)
+        paths = paths or [*map(Path, snapshot.paths)]
+        if request["to"]:
+            outcome = job.restore_copy(paths, resolve(request["to"]))
+        else:
+            outcome = job.restore_in_place(paths, resolve("~"), overwrite=request["overwrite"])
+    if (owners.users.unclaimed or owners.groups.unclaimed) and settings.reserves_ids is not False:
+        reserve(Survey(HOME, settings.volumes), {"reserve": settings.reserves_ids, "has_custom_setup": False})
+    return {"backup": snapshot.id, "unclaimed": owners.list_unclaimed(), **outcome}
+
+
+class _Restore:
+    def __init__(
+        self, settings: Settings, repository: Repository, snapshot: Snapshot, owners: Owners
+    ) -> None:
+        self._repository, self._snapshot, self._owners = repository, snapshot, owners
+        self._roots = [Path(root).resolve() for root in settings.roots]
+        self._homes = {Path(old): Path(new) for old, new in owners.homes.items()}
+
+    def restore_copy(self, paths: Sequence[Path], target: Path) -> dict[str, Any]:
+        """Restore into a new directory. The parent directories come along, and keep the files private."""
+        target = target.parent.resolve() / target.name
+        root = _find_root(target.parent, self._roots)
+        if root is None or os.path.lexists(target) or not target.parent.is_dir():
+            places = " or ".join(map(str, self._roots))
+            raise BackupError(f"cannot create {target}: expected a new name in a directory in {places}")
+        with _stage(root) as tree, contextlib.ExitStack() as stack:
+            self._extract(paths, tree)
+            count, directory = count_files(tree), stack.enter_context(open_directory(str(root)))
+            for name in target.parent.relative_to(root).parts:
+                directory = stack.enter_context(open_directory(name, directory))
+            tree.chmod(0o755)
+            os.rename(tree, target.name, dst_dir_fd=directory)
+        return {"restored": count}
+
+    def restore_in_place(self, paths: Sequence[Path], home: Path, *, overwrite: bool) -> dict[str, Any]:
+        for path in paths:
+            if not _find_root(path, self._roots):
+                raise BackupError(
+                    f"{path} is neither in /home nor on a volume of this cluster; add a volume there, name "
+                    "other paths, or restore into a new directory"
+                )
+        own_files = [root / name for root in self._roots for name in (DIRECTORY, "lost+found")]
+        merge = Merge(
+            wanted=[self._relocate(path) for path in paths],
+            protected=[home / ".ssh"],  # an earlier cluster's keys would lock the user out
+            skipped=[*own_files, *list_mounts(), *self._roots],
+            overwrite=overwrite,
+        )
+        moved = {}
+        for root in self._roots:
+            selected = [path for path in paths if _find_root(path, self._roots) == root]
+            if any(path in root.parents for path in paths):  # a volume inside a wanted directory
+                selected = [root]
+            if selected:
+                with _stage(root) as tree, open_directory(str(root)) as directory:
+                    self._extract(selected, tree)
+                    source = tree / root.relative_to("/")
+                    if source.is_dir() and not source.is_symlink():
+                        moved.update(self._rename_homes(source) if root == HOME else {})
+                        merge.move_contents(source, directory, root)
+        os.sync()
+        counts = {"restored": merge.restored, "unchanged": merge.unchanged, "kept": len(merge.kept)}
+        return {**counts, "kept_paths": merge.kept[:MAX_LISTED], "moved": moved}
+
+    def _extract(self, paths: Sequence[Path], tree: Path) -> None:
+        self._repository.extract(self._snapshot.id, [*map(str, paths)], tree)
+        for top in tree.iterdir():
+            translate_owners(top, self._owners)
+
+    def _relocate(self, path: Path) -> Path:
+        moved = (new / path.relative_to(old) for old, new in self._homes.items() if _is_within(path, old))
+        return next(moved, path)
+
+    def _rename_homes(self, source: Path) -> dict[str, str]:
+        """Rename in two steps, because two users may have swapped their names."""
+        homes = {old: new for old, new in self._homes.items() if os.path.lexists(source / old.name)}
+        for old in homes:
+            (source / old.name).rename(source.parent / f"moved-{old.name}")
+        for old, new in [*homes.items()]:
+            if os.path.lexists(source / new.name):  # the backup has another directory of that name
+                homes[old] = new.with_name(f"{new.name}-{old.name}")
+            (source.parent / f"moved-{old.name}").rename(source / homes[old].name)
+        return {str(old): str(new) for old, new in homes.items()}

@@ -1,0 +1,3 @@
+---
+elasticluster_backup_program: /usr/local/sbin/elasticluster-backup
+elasticluster_backup_units: /etc/systemd/system/elasticluster-backup

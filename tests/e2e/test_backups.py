@@ -1,0 +1,243 @@
+"""Backups to a real S3 server. The first cluster is stopped, and the second one gets its files.
+
+The two differ in their OS release, and so in restic's version, in their login user and in all IDs.
+"""
+
+import json
+import uuid
+from types import SimpleNamespace
+
+import pytest
+from tests.clouds.seaweed import s3_server
+from tests.support.e2e.alerts import wait_for
+from tests.support.e2e.images import backup_image
+from tests.support.e2e.nodes import container
+from tests.support.webhook import webhook
+
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mark.requires("micromamba")]
+
+CONFIGURATION = """
+[cloud/local]
+provider=docker
+
+[login/local]
+image_user={login}
+
+[setup/lab]
+frontend_groups=nfs_server
+global_var_common_login_tools=no
+global_var_common_users={users}
+global_var_common_groups={{optics: {{gid: {gid}, members: [alice, bob]}}}}
+
+[cluster/lab]
+cloud=local
+login=local
+setup=lab
+image_id={image}
+flavor=1cpu-2ram
+frontend_nodes=1
+volumes={volume}:1:/data
+notify_url={hook}
+backup=s3:results/lab backups
+backup_endpoint={endpoint}
+backup_key_file={key}
+"""
+FILES = r"""
+set -e
+cd /home/alice; mkdir -m 700 private; echo thesis >'private/[draft] *.tex'; echo other >'private/d other.tex'
+echo 'alias l=ls' >>.bashrc; ln -s private link; touch "$(printf 'caf\351')"
+echo shared >shared; ln shared twin; chown -hR alice: .; chmod 4750 shared
+setfacl -m u:bob:r shared; chmod 750 .
+cd /home/bob; head -c 3000000 /dev/urandom >results; chown bob:optics results
+echo notes >/home/optics/notes; chown alice /home/optics/notes
+echo gone >/home/carol/notes; echo mine >/home/first/mine; echo raw >/data/raw
+chown carol: /home/carol/notes; chown first: /home/first/mine; chown bob: /data/raw
+"""
+DESCRIBE = """
+export LC_ALL=C; set -- /home/alice /home/bob /home/optics /data/raw
+find "$@" -name '.bash_logout' -o -name .profile -o -printf '%p %y %u %g %m %l %n\n' | sort
+find "$@" -type f ! -name .bash_logout ! -name .profile -exec sha256sum {} + | sort
+getfacl -p /home/alice/shared /home/optics; stat -c %Y /home/bob/results
+"""
+DRAFT = "/home/alice/private/[draft] *.tex"
+HISTORY = "/var/lib/elasticluster-backup/history.json"
+
+
+@pytest.fixture(scope="module")
+def lab(new_user, engine, gateway, tmp_path_factory):
+    user, volumes = new_user("backups"), []
+    with s3_server(tmp_path_factory.mktemp("s3"), gateway) as server, webhook(gateway) as hook:
+
+        def start(release, **values):
+            volumes.append(f"backups-{uuid.uuid4().hex[:8]}")
+            values |= {"image": backup_image(engine.api, release), "volume": volumes[-1], "hook": hook.url}
+            key = server.write_key(user.home / "backup.key")
+            user.configure(CONFIGURATION.format(endpoint=server.url, key=key, **values))
+            user.ok("start", "lab", timeout=1200)
+
+        def node():
+            return container(engine, user, "frontend001")
+
+        def root(script):
+            status, output = node().exec_run(["bash", "-c", script])
+            assert status == 0, output
+            return output.decode(errors="replace")
+
+        try:
+            start("debian-13", login="first", users="{alice: 2001, bob: 2002, carol: 2003}", gid=3000)
+            root(FILES)
+            yield SimpleNamespace(
+                user=user, server=server, hook=hook, start=start, node=node, root=root, files=root(DESCRIBE)
+            )
+        finally:
+            user.run("stop", "--yes", "lab")
+            for volume in volumes:
+                user.run("volumes", "--yes", "--remove", volume)
+
+
+def read_status(lab):
+    return json.loads(lab.user.ok("status", "--json", "lab"))["backup"]
+
+
+def list_backups(lab):
+    return [line.split()[0] for line in lab.user.ok("backup", "--list", "lab").splitlines()[1:]]
+
+
+def list_objects(lab, directory):
+    return [key for key in lab.server.list_keys("results") if key.startswith(f"lab backups/{directory}/")]
+
+
+def cut_power_during_backup(lab):
+    lab.root("head -c 200000000 /dev/urandom >/data/large; systemctl start --no-block elasticluster-backup")
+    wait_for(lambda: list_objects(lab, "locks"))
+    lab.node().kill()
+    assert list_objects(lab, "locks")
+
+
+def test_timer_makes_the_backup_that_is_due(lab):
+    assert read_status(lab)["last_success"] is None
+    assert lab.root("systemctl is-active elasticluster-backup-check.timer") == "active\n"
+    lab.root(f"echo '{{\"installed\": 1}}' >{HISTORY}; systemctl start elasticluster-backup-check")
+    wait_for(lambda: '"unfinished": 0' in lab.root(f"cat {HISTORY}"))
+    status = read_status(lab)
+    assert (status["error"], [status["backup"]]) == ("", list_backups(lab))
+
+
+def test_key_is_readable_only_by_root(lab):
+    secret = lab.server.keys["cluster"][1]
+    search = "grep -rlsFf - /etc /run /var/log /var/lib/elasticluster* /usr/local /tmp /home; true"
+    assert lab.user.ok("ssh", "lab", "--", search, stdin=secret) == ""
+    found = lab.user.ok("ssh", "lab", "--", f"sudo {search}", stdin=secret)
+    assert found == "/etc/elasticluster/backup/settings.json\n"
+    setup = lab.user.run("-vvvv", "setup", "lab")
+    assert setup.returncode == 0
+    assert secret not in setup.stdout + setup.stderr + lab.root("journalctl")
+
+
+def test_deleted_file_comes_back_from_the_latest_backup_that_has_it(lab):
+    lab.root("rm /home/alice/private/*")
+    lab.user.ok("backup", "lab")
+    assert "Restored 1 file " in lab.user.ok("restore", "lab", DRAFT)
+    assert lab.root("cd /home/alice/private; stat -c '%n %U' *") == "[draft] *.tex alice\n"
+    missing = lab.user.run("restore", "lab", "misspelled")
+    assert missing.returncode != 0
+    assert "/home/first/misspelled" in missing.stderr
+
+
+def test_changed_file_is_replaced_only_on_request(lab):
+    first = list_backups(lab)[0]
+    lab.root("echo new >/data/raw")
+    assert "/data/raw" in lab.user.ok("restore", "lab", "--from", first)
+    lab.user.ok("restore", "lab", "/data/raw", "--to", "old")
+    assert lab.root("cat /data/raw /home/first/old/data/raw") == "new\nraw\n"
+    lab.user.ok("restore", "lab", "/data", "--overwrite")
+    assert lab.root(DESCRIBE) == lab.files
+
+
+def test_restore_does_not_write_through_a_link(lab):
+    lab.root("mkdir /srv/other; cd /home/alice; mv private /srv; ln -s /srv/other private")
+    assert "/home/alice/private" in lab.user.ok("restore", "lab", DRAFT, "--overwrite")
+    assert lab.root("ls /srv/other; rm /home/alice/private; mv /srv/private /home/alice") == ""
+
+
+@pytest.mark.parametrize(
+    ("location", "expected"), [("s3:private", "backup_key_file needs"), ("s3:missing", "does not exist")]
+)
+def test_unusable_bucket_fails_setup_and_the_working_one_stays(lab, location, expected):
+    result = lab.user.run("setup", "lab", "--set", f"backup={location}")
+    assert result.returncode != 0
+    assert expected in " ".join((result.stdout + result.stderr).split())
+    assert read_status(lab)["location"] == "s3:results/lab backups"
+
+
+def test_backup_after_a_power_failure_removes_the_stale_lock_and_expires_old_backups(lab):
+    restic = f"restic -r 's3:{lab.server.url}/results/lab backups' backup /data/raw --tag cluster=lab"
+    key = "AWS_ACCESS_KEY_ID={} AWS_SECRET_ACCESS_KEY={}".format(*lab.server.keys["admin"])
+    series = json.loads(lab.root("cat /etc/elasticluster/backup/settings.json"))["series"]
+    for minute, host in enumerate(["other", *[series] * 9]):
+        time = f"2020-01-01 10:0{minute}:00"
+        lab.root(f"RESTIC_PASSWORD=elasticluster {key} {restic} --host {host} --time '{time}'")
+    before = list_backups(lab)
+    cut_power_during_backup(lab)
+    lab.user.ok("start", "lab", "--set", "backup=s3:results/lab backups")
+    lab.root("rm -f /data/large")
+    lab.user.ok("backup", "lab")
+    after = list_backups(lab)
+    assert list_objects(lab, "locks") == []
+    assert before[0] in after
+    assert before[1] not in after
+    assert read_status(lab)["error"] == ""
+
+
+def test_failed_final_backup_is_notified_and_keeps_the_cluster(lab):
+    good = read_status(lab)["backup"]
+    lab.root("umount /data")
+    result = lab.user.run("stop", "lab", stdin="y\n\n")
+    assert result.returncode != 0
+    assert "/data is not mounted" in result.stderr
+    assert lab.hook.receive()["event"] == "backup_failed"
+    status = read_status(lab)
+    assert (status["backup"], "/data" in status["error"]) == (good, True)
+    lab.user.ok("pause", "--yes", "lab")
+    lab.user.ok("resume", "lab")
+
+
+def test_homes_come_back_on_a_new_cluster_although_the_power_failed_during_the_latest_backup(lab):
+    lab.user.ok("backup", "lab")
+    good = list_backups(lab)[-1]
+    cut_power_during_backup(lab)
+    lab.user.ok("stop", "--yes", "lab")
+    lab.start("debian-12", login="second", users="{alice: 2002, bob: 2001, dave: 2003}", gid=3001)
+    lab.user.ok("backup", "lab")
+    ambiguous = lab.user.run("restore", "lab")
+    assert ambiguous.returncode != 0
+    assert good in ambiguous.stderr
+    output = lab.user.ok("restore", "lab", "--from", good)
+    assert lab.root(DESCRIBE) == lab.files
+    assert "carol (UID 55000)" in output
+    assert (
+        lab.root("stat -c '%U %u' /home/carol/notes; stat -c %U /home/second/mine") == "carol 55000\nsecond\n"
+    )
+
+
+def test_overwriting_everything_does_not_lock_the_user_out(lab):
+    keys = lab.root("cat /home/second/.ssh/authorized_keys")
+    lab.user.ok("restore", "lab", "--overwrite", "--from", list_backups(lab)[-2])
+    assert lab.root("cat /home/second/.ssh/authorized_keys") == keys
+    assert lab.root(f"{DESCRIBE} ls -d /home/.elasticluster-restore* 2>/dev/null || :") == lab.files
+
+
+def test_turning_backups_off_removes_the_key_and_keeps_the_backups(lab):
+    snapshots = list_objects(lab, "snapshots")
+    lab.user.ok("config", "unset", "lab", "backup")
+    lab.user.ok("setup", "lab")
+    assert lab.root("find /etc /usr/local /var/lib -path '*elasticluster?backup*'") == ""
+    assert (read_status(lab), list_objects(lab, "snapshots")) == (None, snapshots)
+
+
+def test_idle_cluster_is_backed_up_and_then_pauses(lab):
+    snapshots = list_objects(lab, "snapshots")
+    lab.user.ok("config", "set", "lab", "backup=s3:results/lab backups", "pause_when_idle=1m")
+    lab.user.ok("setup", "lab")
+    wait_for(lambda: lab.node().status == "exited")
+    assert len(list_objects(lab, "snapshots")) == len(snapshots) + 1

@@ -1,0 +1,89 @@
+"""The commands for backups, with simulated nodes and a bucket in memory."""
+
+import io
+import json
+import os
+
+import pytest
+from tests.simulation.backups import OUTAGE, SECRET, UNREADABLE, Servers
+from tests.simulation.world import create_world
+
+
+@pytest.fixture
+def world(tmp_path):
+    with create_world("fake", tmp_path) as world:
+        yield world
+
+
+@pytest.fixture
+def servers(world):
+    servers = Servers(world)
+    servers.configure()
+    world.ok("start a")
+    return servers
+
+
+def test_stop_goes_on_only_after_a_complete_final_backup(world, servers, monkeypatch):
+    for servers.bucket.fault in (OUTAGE, UNREADABLE):
+        monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))  # no answer is not a no
+        result = world.run("stop a")
+        assert result.code != 0
+        assert "--no-backup" in result.output
+        assert all(node.usable for node in world.records()["a"].nodes)
+    status = json.loads(world.ok("status a --json").partition("\nWARNING")[0])
+    assert (status["healthy"], status["backup"]["last_success"]) == (True, None)
+    assert "input/output error" in status["warnings"][0]
+    servers.bucket.fault = None
+    world.ok("stop a --yes --backup")
+    assert [snapshot.is_complete for snapshot in servers.bucket.list_snapshots()] == [False, True]
+    assert not world.records()
+    assert not any(
+        SECRET.encode() in path.read_bytes() for path in world.storage().rglob("*") if path.is_file()
+    )
+
+
+@pytest.mark.full
+@pytest.mark.parametrize(("options", "answers"), [("--yes", ""), ("--no-backup", "y\n"), ("", "y\nn\n")])
+def test_final_backup_can_be_declined(world, servers, monkeypatch, options, answers):
+    monkeypatch.setattr("sys.stdin", io.StringIO(answers))
+    world.ok(f"stop a {options}")
+    assert not world.records()
+    assert not servers.bucket.snapshots
+
+
+@pytest.mark.full
+def test_paused_cluster_is_not_stopped_without_the_requested_backup(world, servers):
+    world.ok("pause a --yes")
+    result = world.run("stop a --yes --backup")
+    assert result.code != 0
+    assert "resume a" in result.output
+    assert world.records()["a"].paused
+
+
+@pytest.mark.full
+def test_restore_needs_an_id_once_several_clusters_have_backups(world, servers):
+    world.ok("stop a --yes --backup")
+    world.ok("start a")
+    world.ok("restore a")
+    world.ok("backup a")
+    old, new = servers.bucket.snapshots
+    ambiguous = world.run("restore a")
+    assert ambiguous.code == world.run("restore a --from 1234").code == 2
+    assert old in ambiguous.output
+    assert new in ambiguous.output
+    cluster = world.creator().load_cluster("a")
+    assert [backup.is_own for backup in cluster.list_backups()] == [False, True]
+    assert cluster.restore("notes", backup=old).backup == old
+    assert [(request["paths"], request["candidates"]) for request in servers.restores] == [
+        ([], [old]),
+        (["notes"], [old]),
+    ]
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("command", ["backup a", "restore a", "stop a --yes --backup"])
+def test_cluster_without_backups_is_rejected(world, command):
+    world.ok("start a")
+    result = world.run(command)
+    assert (result.code, "backup_key_file" in result.output) == (os.EX_CONFIG, True)
+    assert world.records()

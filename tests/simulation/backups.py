@@ -1,0 +1,210 @@
+"""Backups in a random sequence, across outages, power failures, replaced frontends and new clusters.
+
+A sequence creates `Backups`, and adds `TURNS` to its own. The nodes run the product's schedule and retention
+against a bucket in memory. The judge knows only which instance wrote each snapshot, and whether it was whole.
+"""
+
+import contextlib
+import itertools
+import json
+import time
+from collections import defaultdict
+
+from elasticluster._node.backup import main, schedule
+from elasticluster._node.backup.repository import BackupError, Settings, Snapshot
+from elasticluster.engine.backups import PROGRAM
+from elasticluster.setup.backups import build_node_settings
+from elasticluster.ssh.errors import CommandFailedError
+from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.runner import Runner
+
+TURNS = ["rely_on_backups"]
+OUTAGE, POWER_FAILURE, UNREADABLE = "outage", "power failure", "unreadable file"
+SECRET = "secret-of-the-backups"  # noqa: S105
+MAX_SNAPSHOTS = 40  # of one instance
+HOUR = 3600
+
+
+class PowerFailure(BaseException):
+    pass
+
+
+class Bucket:
+    """Stands in for restic. `made` has the writer of every snapshot, and `fault` strikes each backup."""
+
+    def __init__(self):
+        self.snapshots, self.made, self.fault, self.violations = {}, {}, None, []
+        self._numbers, self._settings, self._writer = itertools.count(), None, None
+
+    @contextlib.contextmanager
+    def open(self, settings, writer):
+        if self.fault == OUTAGE:
+            raise BackupError("the bucket is unavailable")
+        self._settings, self._writer = settings, writer
+        yield self
+
+    def require_privacy(self):
+        pass
+
+    def remove_stale_locks(self):
+        pass
+
+    def list_snapshots(self):
+        return [*self.snapshots.values()]
+
+    def back_up(self, paths, _excluded):
+        if self.fault == POWER_FAILURE:
+            raise PowerFailure
+        key, settings = f"{next(self._numbers):08x}", self._settings
+        self.snapshots[key] = Snapshot(key, time.time(), settings.cluster, settings.series, paths[:-1], True)  # noqa: FBT003
+        self.made[key] = self._writer, self.fault != UNREADABLE
+        return key, ["read /home/a: input/output error"] * (self.fault == UNREADABLE)
+
+    def mark_incomplete(self, key):
+        self.snapshots[key] = self.snapshots[key]._replace(is_complete=False)
+
+    def forget(self, keys):
+        for key in keys:
+            if self.made[key][0] != self._writer:
+                self.violations.append("a node expires another's backup")
+            del self.snapshots[key]
+
+    def list_good(self, instance):
+        return [key for key, origin in self.made.items() if origin == (instance, True)]
+
+
+class Servers:
+    """Answers the requests to the nodes' backup program. `restores` has those for a restore."""
+
+    def __init__(self, world):
+        self.bucket, self.sent, self.restores = Bucket(), [], []
+        self._world, self._instance = world, None
+        self.histories = defaultdict(lambda: schedule.History(installed=time.time()))
+        patch, output = world._patch, ParamikoProber.output
+        for module in (main, schedule):
+            patch.setattr(
+                module, "open_repository", lambda settings: self.bucket.open(settings, self._instance)
+            )
+            patch.setattr(module, "load_history", lambda: self.histories[self._instance])
+        patch.setattr(main, "is_running", bool)
+        patch.setattr(main, "_run_service", lambda: schedule.run_backup(self._find_settings()))
+        patch.setattr(schedule, "save_history", self._save_history)
+        patch.setattr(schedule, "MANIFEST", world.directory / "backups/accounts.json")
+        patch.setattr(schedule, "describe_accounts", str)
+        patch.setattr(schedule, "list_mounts", dict)
+        patch.setattr(schedule, "require_volumes", bool)
+        patch.setattr(schedule, "is_restoring", bool)
+        patch.setattr(schedule, "deliver", lambda _url, payload: self.sent.append(payload))
+        patch.setattr(schedule.log, "disabled", True)
+
+        def answer(_runner, target, command, seconds):
+            reply = output(target, command, seconds)  # fails unless the node is up
+            return json.dumps(self._answer(target, command)) if PROGRAM in command.argv else reply
+
+        patch.setattr(ParamikoProber, "output", answer)
+        patch.setattr(Runner, "output", answer)
+
+    def configure(self, template="a"):
+        key = self._world.directory / "backup.key"
+        key.write_text(f"aws_access_key_id=AKIABACKUPS\naws_secret_access_key={SECRET}\n")
+        self._world.config[f"cluster/{template}"] |= {"backup": "s3:backups/lab", "backup_key_file": key}
+
+    def _save_history(self, history):
+        self.histories[self._instance] = history
+        return history
+
+    def _find_settings(self):
+        records = self._world.records().values()
+        nodes = ((record, node) for record in records for node in record.nodes)
+        record, node = next(pair for pair in nodes if pair[1].instance_id == self._instance)
+        return Settings(**build_node_settings(record, node))
+
+    def _answer(self, target, command):
+        self._instance, verb = target.instance_id, command.argv[-1]
+        if verb == "restore":
+            self.restores.append(json.loads(command.stdin))
+            return {"backup": self.restores[-1]["candidates"][-1], "restored": 1}
+        actions = {"now": main.back_up_now, "status": main.describe_status, "list": main.list_snapshots}
+        try:
+            return actions[verb](self._find_settings())
+        except (BackupError, PowerFailure, StopIteration) as error:
+            raise CommandFailedError(target.name, str(error) or "the connection was lost") from None
+
+    def check(self, instance):
+        """Do what a node's timer does."""
+        if schedule.is_due(self.histories[instance], time.time()):
+            self.run_service(instance)
+
+    def run_service(self, instance, times=1):
+        self._instance = instance
+        settings = self._find_settings()
+        for _ in range(times):
+            with contextlib.suppress(PowerFailure):
+                schedule.run_backup(settings)
+
+
+class Backups:
+    def __init__(self, sequence):
+        self._sequence, self._site, self._servers = sequence, sequence.site, None
+
+    def rely_on_backups(self):
+        sequence = self._sequence
+        self._servers = self._servers or Servers(sequence.world)
+        self._servers.configure()
+        sequence.run_command("start a")
+        for _ in range(3):
+            bucket = self._servers.bucket
+            bucket.fault = sequence.random.choice([None, None, OUTAGE, POWER_FAILURE, UNREADABLE])
+            sequence.note(f"# fault of the backups: {bucket.fault}")
+            events = [self._wait, self._request_many, self._stop, lambda _: sequence.replace_frontend()]
+            if server := self._find_server():
+                sequence.random.choice(events)(server)
+            self._judge()
+
+    def _find_server(self):
+        record = self._sequence.state.records.get("a")
+        node = record and record.backup and record.node(record.home_server or "")
+        is_up = node and node.usable and self._site.answers(node.instance_id) and not record.paused
+        return node.instance_id if is_up else None
+
+    def _wait(self, server):
+        servers, sent = self._servers, len(self._servers.sent)
+        for _ in range(5):
+            servers.check(server)
+            self._sequence.pass_time(7 * HOUR)
+            if not self._site.is_running(server):
+                return
+        servers.check(server)
+        bucket, history = servers.bucket, servers.histories[server]
+        if not bucket.fault:
+            age = time.time() - bucket.snapshots[bucket.list_good(server)[-1]].time
+            assert age <= 24 * HOUR, "a running cluster has no backup of the last day"
+        elif self._sequence.state.records["a"].notify_url and history.error:
+            assert history.notified, "nobody hears that backups fail"
+        assert len(servers.sent) - sent <= 2, "a failure is notified more than once a day"
+
+    def _request_many(self, server):
+        """Outlast the retention with backups such as those before idle pauses, and then ask for one."""
+        servers = self._servers
+        servers.run_service(server, times=MAX_SNAPSHOTS + 1)
+        known = len(servers.bucket.list_good(server))
+        code = self._sequence.run("backup a").result.code
+        assert bool(code) == (len(servers.bucket.list_good(server)) == known), (
+            "`backup` misreports its outcome"
+        )
+
+    def _stop(self, server):
+        sequence, bucket = self._sequence, self._servers.bucket
+        known = len(bucket.list_good(server))
+        sequence.run("stop a --yes --backup")
+        is_saved = len(bucket.list_good(server)) > known
+        assert is_saved or self._site.is_running(server), "a cluster is destroyed without its final backup"
+        sequence.run_command("start a")
+
+    def _judge(self):
+        bucket = self._servers.bucket
+        assert not bucket.violations, bucket.violations[0]
+        for instance in {writer for writer, _ in bucket.made.values()}:
+            assert {*bucket.list_good(instance)[-1:]} <= {*bucket.snapshots}, "the last good backup is lost"
+            kept = sum(bucket.made[key][0] == instance for key in bucket.snapshots)
+            assert kept <= MAX_SNAPSHOTS, "the history is unbounded"
