@@ -52,10 +52,17 @@ ANSIBLE_KEYS = (
 NOTIFY_URL = Key("notify_url", "str", secret=True, help="webhook for messages about limits, scaling and runs")
 
 BACKUP_KEYS = (
-    Key("backup", "str", help="bucket for daily backups of /home and the volumes, as s3:NAME/PREFIX or gs:…"),
-    Key("backup_key_file", "path", help="credentials for that bucket", unused=unused_without("backup")),
-    Key("backup_endpoint", "str", help="URL of its S3-compatible store", unused=unused_without("backup")),
-    Key("backup_region", "str", help="region of that S3 bucket", unused=unused_without("backup")),
+    Key("backup", "str", help="bucket for daily backups, as s3:NAME/PREFIX or gs:NAME/PREFIX"),
+    Key(
+        "backup_key_file", "path", help="credentials for the `backup` bucket", unused=unused_without("backup")
+    ),
+    Key(
+        "backup_endpoint",
+        "str",
+        help="URL of an S3-compatible store for `backup`",
+        unused=unused_without("backup"),
+    ),
+    Key("backup_region", "str", help="region of the `backup` bucket", unused=unused_without("backup")),
 )
 
 REFERENCES = ("cloud", "login", "setup")
