@@ -96,7 +96,7 @@ def lab(new_user, engine, gateway, tmp_path_factory):
 
 
 def read_status(lab):
-    return json.loads(lab.user.ok("status", "--json", "lab"))["backup"]
+    return json.loads(lab.user.run("status", "--json", "lab").stdout)["backup"]
 
 
 def list_backups(lab):
