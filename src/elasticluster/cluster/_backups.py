@@ -119,7 +119,7 @@ def restore(
     to: str | os.PathLike[str] | None,
     overwrite: bool,
 ) -> RestoreResult:
-    names, target = [*map(os.fspath, paths)], None if to is None else os.fspath(to)
+    names, target = [os.fspath(path) for path in paths], None if to is None else os.fspath(to)
     if any(not text or "\0" in text for text in (*names, backup, target) if text is not None):
         raise UsageError("A path or backup ID cannot be empty, or contain a null character.")
     if target and overwrite:
