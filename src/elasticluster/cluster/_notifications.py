@@ -10,12 +10,14 @@ from pathlib import Path
 from elasticluster._node.notify import sender
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import RemoteCommand, build_script_argv, isolate
+from elasticluster.cluster._backups import find_server
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._history.recent import get_notification
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._history.sanitize import find_secrets, mask
 from elasticluster.cluster._managed import layout
 from elasticluster.cluster._reach import use_node
+from elasticluster.engine.backups import has_backups
 from elasticluster.engine.events import Warned
 from elasticluster.engine.notifications import TIMEOUT, find_notifying_node, list_notifying_nodes
 from elasticluster.engine.scaling.planner import MAX_ATTEMPTS, ScalePlan
@@ -58,6 +60,8 @@ def _list_senders(handle: Handle) -> list[_Sender]:
     events = list_notifying_nodes(record, handle.context())
     if found := find_job_script and find_job_script(record):
         events.setdefault(found[0], []).append("run_ended")
+    if has_backups(record):
+        events.setdefault(find_server(handle), []).append("backup_failed")
     script = tuple(build_script_argv(Path(sender.__file__)))
     senders = [_Sender(node, ", ".join(names), node, script) for node, names in events.items()]
     scaling = f"{_FAILED}, {_RECOVERED}"
