@@ -625,6 +625,27 @@ class Fallback:
     kinds: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImageBuild:
+    """The latest build of an elastic kind's image. Times are in seconds since the epoch.
+
+    Attributes:
+        key: the key of the image.
+        batch: the token of the request for the builder.
+        since: the time up to which the totals include the builder; 0 once it is no longer billed.
+        deadline: when the builder powers itself off.
+        hourly: the builder's price, or None if it is unknown.
+        captured: when the cloud began to create the image; 0 before that.
+    """
+
+    key: str
+    batch: str = ""
+    since: float = 0.0
+    deadline: float = 0.0
+    hourly: float | None = None
+    captured: float = 0.0
+
+
 class _NodeIndex:
     """Caches the position of each node in a cluster record.
 
@@ -680,6 +701,8 @@ class ClusterRecord(_NodeIndex):
         waiting_edit: the latest edit, if the record has the last settings that worked in its place.
         fallback: None once every node kind has been set up with the record's settings.
         backup: None if the template has never had backups.
+        bake_workers: whether the cluster builds its own image for each elastic kind.
+        image_builds: an entry for each kind that has ever had a builder, and so may have an image.
     """
 
     uuid: str
@@ -727,6 +750,8 @@ class ClusterRecord(_NodeIndex):
     waiting_edit: WaitingEdit | None = None
     fallback: Fallback | None = None
     backup: BackupTarget | None = None
+    bake_workers: bool = False
+    image_builds: Mapping[str, ImageBuild] = field(default_factory=dict)
 
     @property
     def paused(self) -> bool:
@@ -785,6 +810,10 @@ class ClusterRecord(_NodeIndex):
         copy = replace(self, nodes=tuple(nodes))
         object.__setattr__(copy, "_positions", positions)
         return copy
+
+    def with_build(self, kind: str, build: ImageBuild) -> Self:
+        """Return a copy with one entry of :attr:`image_builds` replaced."""
+        return replace(self, image_builds={**self.image_builds, kind: build})
 
     def with_extra(self, key: str, value: Json) -> Self:
         """Return a copy with ``extra[key]`` set to `value`, or with `key` removed if `value` is empty."""
@@ -907,11 +936,13 @@ class ImageRequest:
     Attributes:
         key: lookup key, which changes whenever the image's contents would.
         tags: tags for the image; `kind` is the node kind it is built for.
+        wait: whether to wait until the image is bootable, or only until the cloud has begun to create it.
     """
 
     instance_id: str
     key: str
     tags: Tags
+    wait: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -1075,6 +1106,7 @@ class SetupResult:
         error: the error that aborted the run, such as an unreadable playbook, or empty.
         partial: whether the user's arguments excluded tasks or nodes.
         exports_home: whether each node that setup inspected exports ``/home``, or has in the past.
+        hardware: what the roles measured on each image builder, by its name and then by role.
     """
 
     failures: Mapping[str, Failure] = field(default_factory=dict)
@@ -1085,6 +1117,7 @@ class SetupResult:
     error: str = ""
     partial: bool = False
     exports_home: Mapping[str, bool] = field(default_factory=dict)
+    hardware: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)
 
 
 class Verdict(StrEnum):

@@ -110,6 +110,20 @@ def is_uuid(text: str) -> bool:
         return False
 
 
+def name_builder(number: int) -> str:
+    """Return the name of an instance that builds a cluster's worker image."""
+    return f"image-builder-{number}"
+
+
+def is_builder(name: str) -> bool:
+    """Return whether a node tag is from :func:`name_builder`. The numbers of nodes have three digits.
+
+    >>> is_builder(name_builder(1)), is_builder("image-builder-001")
+    (True, False)
+    """
+    return bool(re.fullmatch(r"image-builder-[1-9][0-9]?", name))
+
+
 def object_name(cluster: str, uuid: str, suffix: str = "") -> str:
     """Return a name for one of a cluster's cloud resources.
 

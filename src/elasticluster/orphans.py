@@ -15,8 +15,8 @@ from elasticluster.config.clouds import cloud_account, cloud_location
 from elasticluster.config.scan import scan_clouds
 from elasticluster.engine import orphans
 from elasticluster.engine.account import with_account
-from elasticluster.engine.images.selection import list_all_images
 from elasticluster.engine.orphans import Orphan
+from elasticluster.engine.worker_images import is_worker_image, list_all_images
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound, ElastiClusterError, KeypairError
 from elasticluster.images import bake_name
 from elasticluster.model import ClusterRecord, ComponentRef, PreparedImage
@@ -69,7 +69,7 @@ class FoundImage:
     Attributes:
         cloud: the cloud section through which it was found.
         ours: whether it was baked with this storage directory.
-        managed: whether it is complete and belongs to the local owner.
+        managed: whether it belongs to the local owner, and is complete or belongs to a stored cluster.
     """
 
     cloud: str
@@ -115,6 +115,8 @@ def find_images(
     for name, _, provider, image in results:
         ours = image.tags.owner == owner
         managed = ours and bool(image.key)  # any template with the same setup can boot it
+        if is_worker_image(image):
+            managed = ours and image.tags.uuid in _stored_uuids(creator)
         found.setdefault(image.id, FoundImage(name, ours, managed, image, provider))
     return [*found.values()], errors
 

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partialmethod
 from importlib.resources import files
 from itertools import count
 from pathlib import Path
@@ -14,23 +15,41 @@ from typing import Any
 
 import jsonschema
 import pytest
+from tests.clouds.ec2.listing import list_captures
 from tests.clouds.google.programs import section
 from tests.support.fakes import FakeNetwork, FakeSetup, QuickClock
 from tests.support.providers.clouds_under_test import CloudOfOthers, Ec2, Google, OpenStack, on
 from tests.support.providers.orders import Orders
 
 from elasticluster.conf import make_creator
+from elasticluster.engine import orphans
 from elasticluster.engine.bake import bake_images, delete_images
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import Event, Notice
-from elasticluster.engine.operation import Context
+from elasticluster.engine.events import Event, Notice, Warned
+from elasticluster.engine.images.worker_builder import Builder
+from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.plan import list_builders
+from elasticluster.engine.resize import add_nodes
 from elasticluster.engine.start import start_cluster
 from elasticluster.engine.stop import stop_cluster
+from elasticluster.engine.wait import wait_until
+from elasticluster.engine.worker_images import (
+    delete_builders,
+    find_finished_builders,
+    is_ready,
+    is_worker_image,
+    list_all_images,
+)
 from elasticluster.exceptions import UnsupportedError
-from elasticluster.model import ClusterRecord, Verdict
+from elasticluster.model import ClusterRecord, ElasticKind, NodeRecord, Verdict
+from elasticluster.naming import name_builder
 from elasticluster.state.memory import MemoryStore
 
 pytestmark = pytest.mark.integration
+
+
+def _hand_over(builder: Builder, build: Any, via: NodeRecord | None, **_options: bool) -> None:
+    build(builder, via, can_hand_over=True)
 
 
 class Commands:
@@ -67,6 +86,18 @@ class Commands:
         assert report.verdict is Verdict.READY, report.lost
         return report.cluster
 
+    def start_with_worker_image(self, *, managed: bool) -> ClusterRecord:
+        record = self._create_record("t", {})
+        elastic = {"worker": ElasticKind(spec=record.nodes[0].spec, floor=1, maximum=3)}
+        record = replace(record, elastic=elastic, bake_workers=True)
+        with pytest.MonkeyPatch.context() as patch:
+            if managed:  # without an identity, which only an administrator can create on some clouds
+                patch.setattr(Builder, "build", partialmethod(_hand_over, Builder.build))
+            report = start_cluster(record, self.create_context(), StartOptions())
+        assert report.verdict is Verdict.READY, report.lost
+        assert not [event for event in self.events if isinstance(event, Warned) and "image" in event.text]
+        return report.cluster
+
     def stop(self, name: str = "t") -> None:
         assert not stop_cluster(self.store.load(name), self.create_context())
 
@@ -96,6 +127,46 @@ def test_image_is_kept_while_an_instance_uses_it(commands: Commands) -> None:
     assert commands.delete_images() == {image: ""}
 
 
+@on("ec2", "google", "openstack", full=["openstack"])
+@pytest.mark.parametrize("managed", [False, True])
+def test_worker_image_is_built_used_and_deleted_with_its_cluster(
+    commands: Commands, *, managed: bool
+) -> None:
+    record, context = commands.start_with_worker_image(managed=managed), commands.create_context()
+    provider = context.provider
+    assert wait_until(
+        lambda: is_ready(record, context, "worker"), timeout=6000, interval=5, clock=QuickClock()
+    )
+    builders = find_finished_builders(record, context, provider.list_instances(record.uuid))
+    assert managed or not builders
+    assert not delete_builders(Operation(record, context), [*builders], "its image is ready")
+    (image,) = (item for item in provider.list_images() if is_worker_image(item, record.uuid))
+    assert commands.delete_images() == {}
+    (orphan,) = (item for item in orphans.find(provider) if item.tags.uuid == record.uuid)
+    assert image.id in [resource.id for resource in orphan.resources]
+
+    worker = NodeRecord(name="worker002", spec=record.nodes[0].spec)
+    grown = replace(record, nodes=(*record.nodes, worker))
+    grown = add_nodes(grown, commands.create_context(), [worker.name], StartOptions()).cluster
+    assert str(grown.nodes[1].instance_id) in provider.remove_images([image.id])[image.id].message
+    commands.stop()
+    assert not [item for item in list_all_images(commands.cloud.provider()) if item.tags.uuid == record.uuid]
+
+
+@on("ec2", "google", "openstack", full=["openstack"])
+def test_builder_can_be_recognized_without_a_record(orders: Orders, cloud: CloudOfOthers) -> None:
+    order, provider = orders.new("t", (name_builder(1),)), cloud.provider(ssh_from="127.0.0.1")
+    provider.prepare(order.cluster, order.request.key)
+    provider.create_instances(order.request)
+    bare = replace(order.cluster, nodes=())
+    assert wait_until(
+        lambda: len(list_builders(bare, cloud.provider().list_instances(bare.uuid))) == 1,
+        timeout=600,
+        interval=5,
+        clock=QuickClock(),
+    )
+
+
 @on("google", "openstack", full=["openstack"])
 def test_baked_image_too_large_for_a_nodes_disk_is_not_used_and_can_be_replaced(commands: Commands) -> None:
     large: dict[str, Any] = {"boot_disk_size": 40}
@@ -119,6 +190,15 @@ def test_baking_an_image_from_a_boot_volume_is_rejected_before_anything_is_creat
         commands.bake(boot_disk_size=30)
     assert not [call for call in cloud.project.cloud.calls() if " POST " in call and "keystone" not in call]
     assert not commands.store.names()
+
+
+@on("ec2")
+def test_stop_deletes_the_snapshot_of_a_worker_image(commands: Commands, cloud: Ec2) -> None:
+    before = list_captures(cloud.server)
+    commands.start_with_worker_image(managed=True)
+    assert [len(ids) - len(before[name]) for name, ids in list_captures(cloud.server).items()] == [1, 1]
+    commands.stop()
+    assert list_captures(cloud.server) == before
 
 
 @on("ec2")

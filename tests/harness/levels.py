@@ -81,7 +81,10 @@ GROUPS = [
     ("packaging", _PACKAGING),
     ("docs", ["docs/*", *_select_e2e("examples", "demo")]),
     ("lifecycle", ["e2e/*", "marker:e2e"]),
-    ("simulation", [f"scenario/test_{name}.py" for name in ("run*", "cleanup", "autoscale", "crash")]),
+    (
+        "simulation",
+        [f"scenario/test_{name}.py" for name in ("run*", "cleanup", "autoscale", "crash", "worker_*")],
+    ),
     ("released", ["released/*"]),
     ("contract", ["contract/*"]),
     ("scenario", ["*"]),

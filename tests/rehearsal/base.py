@@ -18,7 +18,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, ClassVar
 
-from tests.clouds.ec2.listing import everything, list_identities
+from tests.clouds.ec2.listing import everything, list_captures, list_identities
 from tests.clouds.ec2.virtual.server import VirtualEc2
 from tests.harness.tree import Tree
 from tests.rehearsal.client import ROOT, Client
@@ -100,7 +100,13 @@ class Rehearsal:
         self.cloud.set(user_policy=None)  # the user may not list everything
         with self.cloud.as_client():
             assert everything(self.cloud) | list_identities(self.cloud) == {}
+        assert self.list_images() == {"images": [], "snapshots": []}
         assert not [*self.cloud.directory.glob("machines/*/*.disk")]
+
+    def list_images(self) -> dict[str, list[str]]:
+        """Return the IDs of the images and snapshots that were created from instances."""
+        with self.cloud.as_client():
+            return list_captures(self.cloud)
 
     def assert_usage_matches_bill(self, cluster: str, hourly_cost: float) -> dict[str, Any]:
         """Compare with the precision that the label ``about`` promises, and return the usage."""

@@ -7,6 +7,7 @@ import shlex
 import tempfile
 import time
 from pathlib import Path
+from typing import Any
 
 from tests.rehearsal.base import Rehearsal, format_settings
 from tests.rehearsal.client import ROOT
@@ -51,8 +52,11 @@ class ReadmeRehearsal(Rehearsal):
 
     def start(self) -> None:
         assert self.client.run(*read_commands()["start"]).endswith(f"Your cluster `{CLUSTER}` is ready!\n")
+        self.wait_for(lambda: len(self.cloud.machines()) == 1)  # the image builder is shutting down
         (frontend,) = self.cloud.machines()
-        self.note(frontend=frontend["instance_id"], address=frontend["public_ip"])
+        (image,) = self.list_images()["images"]
+        self.note(frontend=frontend["instance_id"], address=frontend["public_ip"], image=image)
+        self.note(charges=len(self.cloud.list_charges()))
 
     def submit(self) -> None:
         self._wait_for_scheduler()
@@ -61,7 +65,9 @@ class ReadmeRehearsal(Rehearsal):
     def scale_up(self) -> None:
         """Only the frontend can launch the worker, because no command runs until it has left."""
         self.wait_for(lambda: not self.client.list_processes())
-        self.wait_for(lambda: self.cloud.list_charges()[1:])
+        self.wait_for(lambda: self.cloud.list_charges()[self.progress.notes["charges"] :])
+        worker, _ = self.cloud.list_charges()[-1]
+        assert self._describe(worker)["ImageId"] == self.progress.notes["image"]
 
     def scale_down(self) -> None:
         if self.is_continued:  # the autoscaler may have to launch another worker
@@ -136,8 +142,11 @@ class ReadmeRehearsal(Rehearsal):
         self.wait_for(lambda: self._ssh(command, expect=None) == output, interval=60)
 
     def _read_state(self) -> str:
+        return str(self._describe(self.progress.notes["frontend"])["State"]["Name"])
+
+    def _describe(self, instance_id: str) -> Any:
         with self.cloud.as_client():
             ec2 = self.cloud.client()
-            found = ec2.describe_instances(InstanceIds=[self.progress.notes["frontend"]])
+            found = ec2.describe_instances(InstanceIds=[instance_id])
             ec2.close()
-        return str(found["Reservations"][0]["Instances"][0]["State"]["Name"])
+        return found["Reservations"][0]["Instances"][0]

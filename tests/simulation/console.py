@@ -21,6 +21,7 @@ class Console:
         for _ in range(self._random.randint(1, 4)):
             semester.pass_time(self._random.uniform(0, 3) * HOUR)
             keys = [key for key, item in self._site.cloud.machines.items() if item.tags.uuid == uuid]
+            keys = [key for key in keys if key not in self._site.builders]
             action = self._random.choice([*[self._start, self._stop] * 3, self._change_flavor, self._delete])
             everything = action in (self._start, self._stop) and semester.chance(0.5)
             for key in keys if everything else self._random.sample(keys, min(len(keys), 1)):

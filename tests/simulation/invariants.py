@@ -4,11 +4,12 @@ import os
 import re
 from dataclasses import dataclass
 
-from tests.simulation.memory_cloud import MemoryProvider
+from tests.simulation.memory_cloud import MemoryProvider, is_builder
 from tests.simulation.world import KILLED, Result
 
 from elasticluster.model import InstanceState
 
+WORKER_IMAGE = " (worker image)"
 ENDS_JOBS = {"stop", "pause", "gc", "--force", "--no-setup", "with"}
 DELETES_HOME = {"stop", "gc", "--discard-data"}
 REMOVES_NODES = {"stop", "gc", "remove-node", "--remove", "autoscale", "--on"}
@@ -52,10 +53,16 @@ def read_authoritative(world, record):
     return world.frontends.record(frontend) if frontend else record
 
 
+def _is_from_builder(image):
+    is_shelved = image.name.endswith("-shelved")
+    return not is_shelved and image.properties.get("elasticluster.node", "").startswith("image-builder-")
+
+
 def list_image_names(world):
     """Return all images; where snapshots inherit our tags, without relying on the provider's judgment."""
     if world.kind == "fake":
-        return {image.id: image.name for image in MemoryProvider.service.images()}
+        images = MemoryProvider.service.images()
+        return {image.id: image.name + WORKER_IMAGE * _is_from_builder(image) for image in images}
     if world.kind == "openstack":
         project = world.cloud.project
         return {image.id: image.name for image in project.connect().image.images(owner=project.id)}
@@ -99,7 +106,7 @@ class Step:
     def _check_deleted_instances(self, homes):
         for key in self.before.instances.keys() - self.after.instances.keys():
             cluster, node = self.before.instances[key].tags.name, self.before.find_node(key)
-            if "bake" in cluster:
+            if "bake" in cluster or is_builder(self.before.instances[key]):  # see `worker_images.py`
                 continue
             if "gc" in self.words:
                 assert node is None, f"gc deleted {key} of a stored cluster"
@@ -123,7 +130,7 @@ class Step:
         for key in self.before.images.keys() - self.after.images.keys():
             if self.before.images[key].endswith("-shelved"):
                 assert "bake" not in self.words, "deleted the disk of a paused node"
-            else:
+            elif not self.before.images[key].endswith(WORKER_IMAGE):  # see `worker_images.py`
                 assert self.words & {"bake", "gc"}, f"deleted image {key}"
                 assert self._reports(key), f"did not report deleting image {key}"
 
@@ -134,7 +141,8 @@ class Step:
                 assert self._reports("job"), "did not report ending jobs"
 
     def _check_maximum(self):
-        tags = [(instance.tags.uuid, instance.tags.kind) for instance in self.after.instances.values()]
+        nodes = (instance for instance in self.after.instances.values() if not is_builder(instance))
+        tags = [(instance.tags.uuid, instance.tags.kind) for instance in nodes]
         for record in self.after.records.values():
             for kind, limits in record.elastic.items():
                 assert tags.count((record.uuid, kind)) <= limits.maximum, f"too many {kind} instances"

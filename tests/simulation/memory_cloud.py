@@ -16,8 +16,13 @@ from elasticluster.providers.common.volumes import OWNER, Volumes, build_volume
 from elasticluster.providers.openstack import baked_images
 
 
+def is_builder(machine):
+    return machine.tags.node.startswith("image-builder-")
+
+
 class MemoryService(ToyService):
     current_project_id = "project"
+    has_slow_snapshots = False  # if set, a builder's image is saved only when somebody waits, or time passes
 
     def __init__(self):
         super().__init__()
@@ -34,7 +39,17 @@ class MemoryService(ToyService):
         self.machines |= {
             item.id: replace(item, flavor=request.spec.flavor) for item in machines if not item.flavor
         }
+        for machine in machines if request.names[0].startswith("image-builder-") else ():
+            tags = replace(machine.tags, node=request.names[0])  # as real clouds do for a single instance
+            self.machines[machine.id] = replace(self.machines[machine.id], tags=tags)
         return [self.machines[machine.id] for machine in machines]
+
+    def is_saving(self, server):
+        return any((item.instance_uuid, item.status) == (server, "saving") for item in self.images())
+
+    def finish_snapshots(self):
+        for image in self.images():
+            image.status = "active"
 
     def set_flavor(self, instance_id, flavor):
         if self.machines[instance_id].state is not InstanceState.STOPPED:
@@ -53,6 +68,9 @@ class MemoryService(ToyService):
             self.shelved[instance_id] = self.create_server_image(instance_id, f"{instance_id}-shelved", {}).id
         if state is InstanceState.TERMINATED:
             del self.machines[instance_id]
+            for image in self.images():
+                if (image.instance_uuid, image.status) == (instance_id, "saving"):
+                    del self.snapshots[image.id]
             for volume in [*self.volumes.values()]:
                 if volume.instance == instance_id:
                     self.update_volume(volume, instance="")
@@ -75,6 +93,8 @@ class MemoryService(ToyService):
             id=self.new_id("image"), name=name, size=1, status="active", instance_uuid=server
         )
         image.properties = (parent.properties if parent else {}) | metadata
+        if self.has_slow_snapshots and metadata and is_builder(self.machines[server]):
+            image.status = "saving"
         self.snapshots[image.id] = image
         return image
 
@@ -82,7 +102,9 @@ class MemoryService(ToyService):
         return [*self.snapshots.values()]
 
     def find_image(self, image):
-        return self.snapshots.get(image)
+        if found := self.snapshots.get(image):
+            found.status = "active"
+        return found
 
     def delete_image(self, image):
         self.snapshots.pop(image, None)
@@ -136,6 +158,7 @@ class MemoryFlavors(FlavorChanges):
 
 class MemoryProvider(ToyProvider):
     service = None  # set by the test
+    capabilities = replace(ToyProvider.capabilities, snapshots_need_instance=True)
     captures_instances = True
     host_key_patience = 0
 

@@ -4,7 +4,7 @@ import math
 import warnings
 from pathlib import Path
 
-from tests.simulation import alerts, backups, classroom, console, edits, reports, reruns
+from tests.simulation import alerts, backups, classroom, console, edits, reports, reruns, worker_images
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
 from tests.simulation.job_output import JobOutput
@@ -38,6 +38,7 @@ TURNS = [
     *classroom.TURNS,
     *console.TURNS,
     *edits.TURNS,
+    *worker_images.TURNS,
 ]
 EDITS = [{"flavor": "large"}, {"flavor": "small"}, {"budget": 400}, {"budget": 60}, {"lifetime": "30h"}]
 INTERRUPTIONS = [*["pause a --yes"] * 3, "stop a --yes", "status a --json", "usage a --json"]
@@ -66,6 +67,8 @@ class Semester(LongLived, Sequence):
         self.use_console = console.Console(self).use_console
         self.edits = edits.Edits(self)
         self.fail_edit = self.edits.fail_edit
+        self.images = worker_images.WorkerImages(self)
+        self.replace_image = self.images.replace_image
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))
         self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
         self.has_volumes = "change_cluster" in self.turns and self.chance(0.5)  # and images, and a colleague
@@ -106,6 +109,7 @@ class Semester(LongLived, Sequence):
             site.budgets[name].add(template.get("budget", math.inf))
             self.note(f"# [cluster/{name}] {template}")
         self.alerts.customize()
+        self.images.customize()
         self.note(f"# reports stops: {site.reports_stops}, keeps consoles: {site.keeps_consoles}")
 
     def take_turn(self):
@@ -165,6 +169,7 @@ class Semester(LongLived, Sequence):
         step = super().execute(command, act, prints=prints)
         is_killed = step.result.code == KILLED
         self.update_bill(step)
+        self.images.check(step)
         assert not site.violations, site.violations[0]
         site.data.check(step.result.output if prints and not is_killed else None)
         if record and not {"run", "with", "logs"} & {*words} and not is_namesake:  # `logs` quotes old totals

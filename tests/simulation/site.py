@@ -9,13 +9,14 @@ import math
 import time
 from collections import defaultdict
 from dataclasses import replace
+from functools import partial
 
 from tests.simulation import nodes as simulated_nodes
 from tests.simulation.bill import Bill
 from tests.simulation.data import ACCIDENT, DEFAULT_LIMIT, JOB, SCRATCH, UPLOAD, USER_LIMIT, Data
 from tests.simulation.faults import Faults
 from tests.simulation.frontends import Frontends, ManagedProvider, _Channel
-from tests.simulation.memory_cloud import MemoryProvider, MemoryService
+from tests.simulation.memory_cloud import MemoryProvider, MemoryService, is_builder
 from tests.simulation.timers import Timer
 from tests.support.providers import toy_cloud
 
@@ -68,6 +69,7 @@ class Site:
         abandoned_jobs: IDs of the dead instances on which the scheduler still lists a job.
         sold_out: the flavors on which no stopped instance can start.
         stale: IDs of the instances that still mount the /home of a deleted one, so that logins hang.
+        builders: IDs of all the image builders so far.
         violations: found inside a command, where an exception might be caught.
     """
 
@@ -81,7 +83,7 @@ class Site:
         self.timers, self.consoles, self.idle_limits = {}, {}, set()
         self.budgets = defaultdict(set)
         self.abandoned_jobs, self.violations = set(), []
-        self.sold_out, self.stale = set(), set()
+        self.sold_out, self.stale, self.builders = set(), set(), set()
         self._set_state = MemoryService.set_state
         world.config["cloud/test"]["provider"] = f"{__name__}:SiteProvider"
         patch.setattr(SiteProvider, "site", self)
@@ -137,7 +139,27 @@ class Site:
         patch.setattr(
             MemoryService, "reboot", self._make_fallible("cloud reboot", self._reboot, NoAnswerError)
         )
+        for name, call in (("create_server_image", "cloud image"), ("delete_image", "cloud delete image")):
+            patch.setattr(MemoryService, name, self._make_image_call(call, getattr(MemoryService, name)))
+        patch.setattr(MemoryService, "stop_server", self._stop_for_snapshot)
         patch.setattr(toy_cloud.ToyProvider, "_describe", describe_or_fail)
+
+    def _make_image_call(self, name, function):
+        """Only the calls about worker images fail. Pausing an instance also creates an image here."""
+
+        def call(service, key, *args):
+            server = service.snapshots[key].instance_uuid if key in service.snapshots else key
+            is_fallible = server in self.builders and (not args or args[-1])
+            run = partial(function, service, key, *args)
+            return self.call(name, run, NoAnswerError) if is_fallible else run()
+
+        return call
+
+    def _stop_for_snapshot(self, key):
+        toy_cloud.ToyService.set_state(self.cloud, key, STOPPED)
+        self.bill.stop(key)
+        if self.reports_stops:
+            self.cloud.machines[key] = replace(self.cloud.machines[key], stopped_at=self.now)
 
     def _boot_new(self, machine, spec):
         self._report_start(machine.id)
@@ -145,6 +167,9 @@ class Site:
         timer = self.timers[machine.id] = Timer(booted=self.now)
         if "install.sh" in spec.image_userdata:
             timer.install(simulated_nodes.split_words(spec.image_userdata))
+        if is_builder(machine):
+            self.builders.add(machine.id)
+            timer.builder_deadline = float(spec.image_userdata.split()[-1])
         if spec.kind == "frontend":  # with an empty queue
             self.nodes.schedulers.pop(machine.tags.name, None)
         return self.cloud.machines[machine.id]
@@ -213,6 +238,7 @@ class Site:
 
     def list_running(self, name, kind=None):
         machines = (item for item in self.cloud.machines.values() if item.state is RUNNING)
+        machines = (item for item in machines if item.id not in self.builders)
         return [item.id for item in machines if item.tags.name == name and kind in (None, item.tags.kind)]
 
     # Time
@@ -220,6 +246,7 @@ class Site:
     def pass_time(self, seconds):
         """Let the nodes upload their files and reach their limits."""
         end = self.now + seconds
+        self.cloud.finish_snapshots()
         for key in filter(self.is_running, self.timers):
             if not self.bucket_refuses:
                 self.data.secure(UPLOAD, key)
@@ -283,11 +310,17 @@ class Site:
         )
         patch.setattr(self.nodes, "has_controller", self._has_controller)
         patch.setattr(AnsibleSetupProvider, "leave", self._leave)
+        bake = self._make_fallible("node bake", AnsibleSetupProvider.bake, SetupProviderError)
+        patch.setattr(AnsibleSetupProvider, "bake", lambda _self, job, tell: self._bake(bake, job, tell))
         for name in ("setup", "busy", "leave"):
             method = self._make_fallible(
                 "node ansible", getattr(AnsibleSetupProvider, name), SetupProviderError
             )
             patch.setattr(AnsibleSetupProvider, name, staticmethod(method))
+
+    def _bake(self, fallible, job, tell):
+        is_for_workers = any(node.instance_id in self.builders for node in job.cluster.nodes)
+        return (fallible if is_for_workers else self.nodes.bake)(job, tell)
 
     def _make_fallible(self, name, function, error):
         return lambda *args, **kwargs: self.call(name, lambda: function(*args, **kwargs), error)

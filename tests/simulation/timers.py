@@ -14,6 +14,7 @@ class Timer:
     Attributes:
         is_current: whether the deadlines were written since the node booted.
         active: when the node last saw activity.
+        builder_deadline: when an image builder, which has no other timer, powers off.
     """
 
     booted: float
@@ -21,6 +22,7 @@ class Timer:
     is_current: bool = True
     active: float = 0
     powered_off: int = 0
+    builder_deadline: float = math.inf
     boots: list = field(default_factory=list)
 
     def shut_down(self, now):
@@ -61,7 +63,7 @@ class Timer:
     def find_power_off(self, coordinator, *, is_busy):
         """Return the time and the reason of the next power-off. `coordinator` is None if it is down."""
         if "delays" not in self.files:
-            return math.inf, ""
+            return self.builder_deadline, "builder"
         deadlines = [line.split() for line in self.files["deadlines"].splitlines()[1:]]
         candidates = [(float(time), reason) for time, reason in deadlines]
         if self.monitor and not is_busy:

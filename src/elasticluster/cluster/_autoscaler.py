@@ -218,7 +218,12 @@ class Autoscaler:
             planned.send_heartbeat()
             plan, record = planned.plan, self.cluster.record
             self._report(plan)
-            if plan.decisions or plan.kept or with_history(record, plan.history) != record:
+            if (
+                plan.decisions
+                or plan.kept
+                or planned.builders
+                or with_history(record, plan.history) != record
+            ):
                 self._apply(planned)
             elif planned.powered_off and (record, planned.powered_off) != self._last_pause:
                 self._pause(planned.powered_off)

@@ -168,6 +168,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
         node_storage=merge_node_storage(record, template.node_storage),
         autoscaler=template.merge_autoscaler(record),
         backup=merge_backup(record.backup, template.backup),
+        bake_workers=template.bake_workers,
         notify_url=template.notify_url or (None if record.notify_url is None else ""),
         former_users=find_former_users(record, template.setup),
         former_groups=find_former_groups(record, template.setup.args.get("groups", {})),
@@ -303,6 +304,7 @@ def _flatten_autoscaler(record: ClusterRecord) -> dict[str, Json]:
         "autoscaler": "managed" if managed else "manual",
         "autoscaler_identity": managed.given_identity if managed else "",
         "autoscaler_consent": "yes" if managed and managed.consent else "no",
+        "bake_workers": "yes" if record.bake_workers else "no",
     }
 
 

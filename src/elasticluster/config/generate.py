@@ -22,7 +22,14 @@ from elasticluster.config.tables import LOGIN_KEYS, NODE_STORAGE_KEYS, REFERENCE
 from elasticluster.config.values import absolute_path
 from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_MEMORY_MB
-from elasticluster.exceptions import ConfigurationError, FlavorError, ImageError, UsageError
+from elasticluster.engine.worker_images import ImageInspector
+from elasticluster.exceptions import (
+    CloudProviderError,
+    ConfigurationError,
+    FlavorError,
+    ImageError,
+    UsageError,
+)
 from elasticluster.model import ComponentRef, NodeSpec
 from elasticluster.playbooks.software.roles.jupyterhub.files.passwords import estimate_memory
 from elasticluster.providers import registry
@@ -57,6 +64,7 @@ _KEY_COMMENTS = {
     "boot_disk_size": "Each node's disk, in GB.",
     "frontend_nodes": "The number of nodes of each kind.",
     "compute_nodes_max": "The autoscaler adds workers for queued jobs, up to this number.",
+    "bake_workers": "Workers boot from an image that `start` builds and `stop` deletes.",
     "hosts": "Nodes take these hosts in order.",
 }
 
@@ -213,6 +221,8 @@ class TemplateGenerator:
         chosen |= self._get_counts()
         if self._prefers_managed and "autoscaler" not in discovery.settings:
             chosen |= self._choose_autoscaler(name)
+        if self._max_workers and "bake_workers" not in discovery.settings:
+            chosen |= self._choose_worker_images(replace(spec, extra=self._get_disk(chosen)), name)
         chosen |= discovery.settings
         if self._provider.grants_identities and (self._prefers_managed or "autoscaler" in chosen):
             self._size_frontend(
@@ -316,6 +326,28 @@ class TemplateGenerator:
             )
             return {}
         return {"autoscaler": "managed"}
+
+    def _get_disk(self, chosen: Mapping[str, str]) -> dict[str, int]:
+        size = self._discovery.settings.get("boot_disk_size") or chosen.get("boot_disk_size", "")
+        return {"boot_disk_size": int(size)} if size.isdecimal() else {}
+
+    def _choose_worker_images(self, spec: NodeSpec, name: str) -> dict[str, str]:
+        """Return the key for worker images if the cloud can create them, and note what they cost."""
+        if not self._provider.captures_instances or "playbook_path" in self._discovery.settings:
+            return {}
+        if isinstance(self._provider, ImageInspector):
+            try:
+                self._provider.check_capture(spec)
+            except CloudProviderError:
+                return {}
+        cost = "The image takes up disk space"
+        if registry.get_capabilities(ComponentRef(type=self._provider_name)).billed is not False:
+            cost = "You pay for one more instance for a few minutes, and for the image's storage"
+        self._discovery.notes.append(
+            f"`start` builds an image for the workers, so that they need not install software. {cost} until "
+            f"`stop` deletes it. To turn this off, set `bake_workers=no` in [cluster/{name}]."
+        )
+        return {"bake_workers": "yes"}
 
     def _size_frontend(self, spec: NodeSpec, required: int) -> bool:
         """Give the frontend a flavor with `required` MB if it has less, and return whether there is one."""

@@ -39,6 +39,7 @@ from elasticluster.config.reader import Entry, Section
 from elasticluster.config.setup_section import SetupSection, find_group_entries
 from elasticluster.config.tables import (
     AUTOSCALER_KEYS,
+    BAKE_WORKERS,
     CLUSTER_KEYS,
     KIND_KEYS,
     LIMIT_KEYS,
@@ -185,6 +186,7 @@ class TemplateResolver:
             limits=limits,
             elastic=elastic,
             autoscaler=self._resolve_autoscaler(taken),
+            bake_workers=self._resolve_bake_workers(taken, is_elastic=bool(elastic)),
             open_ports=self._resolve_open_ports(counts, kinds, cloud),
             ssh_to=self._resolve_ssh_to(counts.kinds),
             start_timeout=values.get("start_timeout", 0),
@@ -365,9 +367,18 @@ class TemplateResolver:
                 self.report.warnings.append(section.entries["scale_down_after"].ignored(message))
         return Limits(**parse(LIMIT_KEYS, self._cluster), hourly_costs=costs), elastic
 
+    def _resolve_bake_workers(self, taken: Collection[str], *, is_elastic: bool) -> bool:
+        keys = [] if BAKE_WORKERS.name in taken else [BAKE_WORKERS]
+        wanted = bool(parse_section(keys, self._cluster, self.report.problems).get(BAKE_WORKERS.name))
+        if wanted and not is_elastic:
+            entry = self._cluster.entries[BAKE_WORKERS.name]
+            self.report.warnings.append(entry.ignored("no node kind is elastic; set KIND_nodes_max"))
+        return wanted and is_elastic
+
     def _resolve_autoscaler(self, taken: Collection[str]) -> ManagedAutoscaler | None:
         entries, problems = self._cluster.entries, self.report.problems
-        values = parse_section([k for k in AUTOSCALER_KEYS if k.name not in taken], self._cluster, problems)
+        keys = [key for key in AUTOSCALER_KEYS if key.name not in taken and key is not BAKE_WORKERS]
+        values = parse_section(keys, self._cluster, problems)
         if values.pop("autoscaler", "") != "managed":
             self.report.warnings += [entries[name].ignored("requires autoscaler=managed") for name in values]
             return None

@@ -136,6 +136,13 @@ LIMIT_KEYS = (
     ),
 )
 
+BAKE_WORKERS = Key(
+    "bake_workers",
+    "bool",
+    help="whether the cluster builds an image for each elastic kind, so that new workers install no "
+    "packages. `stop` deletes these images. The default is `no`",
+)
+
 AUTOSCALER_KEYS = (
     Key(
         "autoscaler",
@@ -156,6 +163,7 @@ AUTOSCALER_KEYS = (
         help="whether you accept that the managed autoscaler's credential can also delete other clusters' "
         "servers. OpenStack requires this",
     ),
+    BAKE_WORKERS,
 )
 
 

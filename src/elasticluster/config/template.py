@@ -51,6 +51,7 @@ class Template:
         start_failure: whether to ``keep`` or ``stop`` new instances if the start fails.
         extra: ``thread_pool_max_size`` and ``volumes``, if set.
         autoscaler: the managed autoscaler's settings, or None if the user runs `autoscale`.
+        bake_workers: whether a cluster builds its own image for each elastic kind.
     """
 
     name: str
@@ -67,6 +68,7 @@ class Template:
     elastic: Mapping[str, ElasticKind] = field(default_factory=dict)
     limits: Limits = field(default_factory=Limits)
     autoscaler: ManagedAutoscaler | None = None
+    bake_workers: bool = False
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     backup: BackupTarget | None = None
     notify_url: str | None = field(default=None, repr=False)
@@ -106,6 +108,7 @@ class Template:
             node_storage=self.node_storage,
             autoscaler=self.autoscaler,
             backup=self.backup,
+            bake_workers=self.bake_workers,
             notify_url=self.notify_url,
         )
 

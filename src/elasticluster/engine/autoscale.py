@@ -5,23 +5,28 @@ from __future__ import annotations
 import contextlib
 import threading
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Self
 
+from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.events import Event, Notice, Warned, message
 from elasticluster.engine.evidence import record_failures, record_losses
 from elasticluster.engine.kinds import get_history, with_history
 from elasticluster.engine.limits.checks import is_lost_at_power_off
+from elasticluster.engine.limits.reconcile import count_builders
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.plan import list_builders
 from elasticluster.engine.removal.unsaved import format_kept_hint, get_unsaved, list_run_patterns, select_kept
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes
 from elasticluster.engine.scaling.health import filter_above_floor
 from elasticluster.engine.scaling.observe import Round, plan_round
 from elasticluster.engine.scaling.planner import Growth, ScalePlan, plan_batch
 from elasticluster.engine.storage.uploads import BRIEF_SECONDS
+from elasticluster.engine.wait import wait_until
+from elasticluster.engine.worker_images import delete_builders
 from elasticluster.exceptions import (
     CapacityError,
     ClusterError,
@@ -30,9 +35,11 @@ from elasticluster.exceptions import (
     QuotaError,
     ReadinessError,
 )
-from elasticluster.model import SET_UP, ClusterRecord, Layer, NodeState
+from elasticluster.model import SET_UP, ClusterRecord, Instance, Layer, NodeState
 
 _HEARTBEAT_INTERVAL = 60  # seconds
+_BUILDER_TIMEOUT = 120  # seconds until a deleted builder has released its quota
+_QUOTA_REASON = "queued jobs may need its share of the quota. The next `setup` builds the image again"
 
 
 def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> list[ElastiClusterError]:
@@ -43,6 +50,9 @@ def apply_round(cluster: ClusterRecord, context: Context, planned: Round) -> lis
     """
     with _Heartbeat(planned) as heartbeat:
         executor = _Executor(cluster.name, context, heartbeat)
+        if planned.builders:
+            with executor.collect_errors():
+                executor.delete_builders(planned.builders, planned.instances)
         executor.remove(planned)
         executor.requeue_lost_jobs(planned)
         plan = planned.plan
@@ -123,6 +133,32 @@ class _Executor:
             yield
         except ElastiClusterError as error:
             self.errors.append(error)
+
+    def delete_builders(self, reasons: Mapping[Instance, str], listing: Sequence[Instance]) -> None:
+        context = replace(self._context, tell=self._log_event)
+        operation = Operation(count_builders(self.load(), context, listing), context)
+        for builder, reason in reasons.items():
+            delete_builders(operation, [builder], reason)
+        context.store.save(operation.cluster)
+
+    def _log_event(self, event: Event) -> None:
+        self._context.log.record("scaling", message(event))
+        self._context.tell(event)
+
+    def _free_quota(self) -> bool:
+        """Delete the image builders, which jobs need less than workers. Return whether that has worked."""
+        cluster, context = self.load(), self._context
+
+        def is_free() -> bool:
+            return not list_builders(cluster, list_cluster_instances(cluster, context.provider))
+
+        with self.collect_errors():
+            listing = list_cluster_instances(cluster, context.provider) if cluster.image_builds else []
+            if builders := list_builders(cluster, listing):
+                self.delete_builders(dict.fromkeys(builders, _QUOTA_REASON), listing)
+                interval = context.polling_interval
+                return wait_until(is_free, timeout=_BUILDER_TIMEOUT, interval=interval, clock=context.clock)
+        return False
 
     def remove(self, planned: Round) -> None:
         """Save the updated scaling history and remove the nodes that the plan marks for removal.
@@ -215,7 +251,9 @@ class _Executor:
             self._add_nodes(cluster, names)
         except ElastiClusterError as error:
             rejected = not any(map(self.load().node, names))
-            if rejected and len(add) > 1:
+            if rejected and isinstance(error, QuotaError) and self._free_quota():
+                self._launch(add)
+            elif rejected and len(add) > 1:
                 for kind, growth in add.items():
                     self._launch({kind: growth})
             elif rejected and len(names) > 1 and isinstance(error, QuotaError | CapacityError | LimitError):
@@ -248,6 +286,8 @@ class _Executor:
         record_failures(cluster.with_nodes(*failed), self._context, unexplained)
         if added := [node.name for node in nodes if node.state in SET_UP]:
             self._tell(f"Added {', '.join(added)}", added)
+        if any(node.failure and node.failure.layer is Layer.CREATE for node in failed):
+            self._free_quota()  # the preflight cannot read every quota
         if failed:
             self.has_failed_nodes = True
             lines = "".join(f"\n  {node.name}: {node.failure}" for node in failed)

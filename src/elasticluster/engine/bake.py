@@ -18,17 +18,16 @@ from elasticluster.engine.images.builders import (
 )
 from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.images.selection import (
-    ImageInspector,
     Match,
     find_best_image,
     find_boot_problem,
-    list_all_images,
     list_owned_images,
 )
 from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.start import bring_up_nodes
+from elasticluster.engine.worker_images import ImageInspector, is_worker_image, list_all_images
 from elasticluster.exceptions import QuotaError, UnsupportedError
 from elasticluster.model import ClusterRecord, NodeSpec, PreparedImage
 
@@ -175,7 +174,7 @@ def _find_usable_images(
 
 def _list_baked_images(provider: CloudProvider, owner: str) -> list[PreparedImage]:
     images = [image for image in list_all_images(provider) if image.tags.owner == owner]
-    baked = (image for image in images if not is_cache_key(image.key))
+    baked = (image for image in images if not (is_cache_key(image.key) or is_worker_image(image)))
     return sorted(baked, key=lambda image: (image.tags.kind, image.tags.created))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -69,17 +69,19 @@ def configure(
     options: StartOptions,
     joining: Collection[str] = (),
     recovered: Collection[NodeRecord] = (),
+    finish: Callable[[Report], Report] = lambda report: report,
 ) -> Report:
     """Configure the reachable nodes and report the outcome for each node.
 
     Setup is skipped if too few nodes are usable. `recovered` lists nodes that are recorded as down but must
-    remain in the cluster's services while the `joining` nodes are added.
+    remain in the cluster's services while the `joining` nodes are added. `finish` is called while
+    idle detection is still suspended.
     """
     try:
         install_notifier(operation)
         if not joining:
             refresh_findings(operation)
-        report = _run_setup(operation, options, joining, recovered)
+        report = finish(_run_setup(operation, options, joining, recovered))
     except ElastiClusterError:
         resume_idle_detection(operation)
         raise

@@ -8,12 +8,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
+from elasticluster.engine.events import ignore
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import update_from_instance
 from elasticluster.engine.ports import Clock, CloudProvider
 from elasticluster.engine.sweep import destroy_all
 from elasticluster.engine.wait import SystemClock
-from elasticluster.exceptions import CloudProviderError
+from elasticluster.engine.worker_images import delete_worker_images, is_worker_image, list_all_images
+from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import (
     ClusterRecord,
     Instance,
@@ -24,7 +26,9 @@ from elasticluster.model import (
     Resource,
     Tags,
 )
-from elasticluster.naming import NodeNamingPolicy, check_node_name, is_uuid
+from elasticluster.naming import NodeNamingPolicy, check_node_name, is_builder, is_uuid
+
+_IMAGE = "worker image"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,7 +38,7 @@ class Orphan:
     Attributes:
         tags: the cluster-wide tags, without the per-instance ones.
         instances: its instances, excluding terminated ones.
-        resources: its shared resources, and the identity of its autoscaler.
+        resources: its shared resources, its worker images, and the identity of its autoscaler.
         has_identity: whether ElastiCluster created an identity for its autoscaler.
     """
 
@@ -69,8 +73,16 @@ def find(provider: CloudProvider) -> list[Orphan]:
     """
     instances, identities = provider.list_instances(), identity.list_all(provider)
     managed = {item.tags.uuid for item in identities}
-    found = group_by_cluster(instances, [*provider.list_resources(), *identities])
+    found = group_by_cluster(instances, [*provider.list_resources(), *identities, *_list_images(provider)])
     return [replace(orphan, has_identity=orphan.tags.uuid in managed) for orphan in found]
+
+
+def _list_images(provider: CloudProvider) -> list[Resource]:
+    """Return the clusters' own worker images. A user who may not list images has built none."""
+    with contextlib.suppress(CredentialsError):
+        images = filter(is_worker_image, list_all_images(provider))
+        return [Resource(type=_IMAGE, id=image.id, tags=image.tags) for image in images]
+    return []
 
 
 def group_by_cluster(instances: Iterable[Instance], resources: Iterable[Resource]) -> list[Orphan]:
@@ -108,6 +120,8 @@ def remove(orphan: Orphan, provider: CloudProvider, clock: Clock | None = None) 
             release(orphan.tags.uuid)
         except CloudProviderError as error:
             errors[label] = str(error)
+    if any(resource.type == _IMAGE for resource in orphan.resources):
+        errors |= delete_worker_images(provider, orphan.tags.uuid, clock or SystemClock(), ignore)
     return errors
 
 
@@ -119,7 +133,7 @@ def rebuild(orphan: Orphan, base: ClusterRecord, specs: Mapping[str, NodeSpec]) 
         specs: the template's node specifications by kind, in order. Nodes of other kinds can be listed and
             destroyed, but not recreated.
     """
-    nodes = _rebuild_nodes(orphan.instances, specs)
+    nodes = _rebuild_nodes([item for item in orphan.instances if not is_builder(item.tags.node)], specs)
     kinds = dict.fromkeys([*specs, *(node.kind for node in nodes)])
     return replace(
         base,

@@ -7,7 +7,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from elasticluster.engine.interfaces.hosts import HostPlan
-from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeSpec, NodeState
+from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeSpec, NodeState, Tags
+from elasticluster.naming import is_builder
 
 _DEAD_STATES = frozenset({InstanceState.ERROR, InstanceState.TERMINATED})
 _NO_OVERRIDES: Mapping[str, NodeSpec] = {}
@@ -79,6 +80,7 @@ def plan_start(
         instances: all instances with the cluster's UUID, in any order.
         specs: node specifications by kind. They override the stored ones for kinds that have no instances.
     """
+    instances = omit_builders(cluster, instances)
     alive = [instance for instance in instances if instance.state not in _DEAD_STATES]
     broken = [instance for instance in instances if instance.state is InstanceState.ERROR]
     found, unmatched = _match_instances(cluster.nodes, alive)
@@ -97,6 +99,24 @@ def plan_start(
         leaving=find_instance_ids(cluster, leaving, instances),
         unmatched=(*unmatched, *(instance for instance in broken if instance not in replaced)),
         kinds_there=kinds_there,
+    )
+
+
+def list_builders(cluster: ClusterRecord, instances: Iterable[Instance]) -> list[Instance]:
+    """Return the cluster's image builders that still exist."""
+    alive = (item for item in instances if item.state is not InstanceState.TERMINATED)
+    return [item for item in alive if _is_builder(cluster, item.tags)]
+
+
+def omit_builders(cluster: ClusterRecord, instances: Iterable[Instance]) -> list[Instance]:
+    return [item for item in instances if not _is_builder(cluster, item.tags)]
+
+
+def _is_builder(cluster: ClusterRecord, tags: Tags) -> bool:
+    """Not every cloud tags an instance with its name, and a program can give a node any name."""
+    build = cluster.image_builds.get(tags.kind)
+    return bool(build and build.batch == tags.batch) or (
+        is_builder(tags.node) and not cluster.node(tags.node)
     )
 
 

@@ -198,7 +198,7 @@ class ImageProvider(Protocol):
         return {}
 
     def capture_instances(self, requests: Sequence[ImageRequest]) -> Mapping[str, CloudProviderError]:
-        """Create images from instances and wait until the images are bootable.
+        """Create images from instances and wait until the images are bootable, unless a request says not to.
 
         The instances are stopped and need not be restarted. :meth:`list_images` must never return an
         incomplete image.

@@ -6,7 +6,7 @@ that fails is marked as down with a reason and does not block the others.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster.engine import flavors
@@ -17,6 +17,7 @@ from elasticluster.engine.events import Phase
 from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.images.cache import apply_cached_images, fill_cache
 from elasticluster.engine.images.selection import check_baked_images, check_images, get_image_bases
+from elasticluster.engine.images.workers import WorkerImages, preview_worker_images
 from elasticluster.engine.kinds import restore_floor
 from elasticluster.engine.launch.connect import (
     boot,
@@ -73,10 +74,18 @@ def start_cluster(cluster: ClusterRecord, context: Context, options: StartOption
         operation.save()
     try:
         caching = options.configure and not options.extra_args  # arguments can change what is installed
-        bring_up_nodes(operation, options.max_parallel, specs=options.specs, caching=caching)
-        if operation.cluster.pending_edits and not operation.requested:
-            check_baked_images(operation, operation.cluster.specs)
-        report = configure(operation, options)
+        with WorkerImages(operation, options) as images:
+            bring_up_nodes(
+                operation,
+                options.max_parallel,
+                specs=options.specs,
+                caching=caching,
+                on_created=images.launch,
+            )
+            images.build()
+            if operation.cluster.pending_edits and not operation.requested:
+                check_baked_images(operation, operation.cluster.specs)
+            report = configure(operation, options, finish=images.finish)
     except ElastiClusterError:
         has_instances = any(node.requested for node in operation.cluster.nodes)
         if has_instances and operation.accepted and options.stop_on_failure:
@@ -95,8 +104,14 @@ def bring_up_nodes(
     specs: Mapping[str, NodeSpec] | None = None,
     *,
     caching: bool = False,
+    on_created: Callable[[], None] = lambda: None,
 ) -> None:
-    """Run the preflight, create, boot and connect phases. `caching` first builds missing cached images."""
+    """Run the preflight, create, boot and connect phases.
+
+    Args:
+        caching: first build the missing cached images.
+        on_created: called once the instances have been requested.
+    """
     timeout = operation.cluster.start_timeout
     key = operation.context.store.key_pair(operation.cluster)
     plan = _plan_operation(operation, specs)
@@ -113,6 +128,7 @@ def bring_up_nodes(
     known = {node.instance_id for node in operation.cluster.nodes if node.instance_id}
     known |= {*plan.discard, *(instance.id for instance in (*plan.present.values(), *plan.unmatched))}
     resumed = create_missing(operation, plan, key, max_parallel, only, caching=caching)
+    on_created()
     if operation.cluster.uses_existing_hosts:
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
     boot(operation, timeout, resumed, only)
@@ -263,7 +279,10 @@ def check_start(
     plan = restrict_plan(_plan_operation(operation, specs, dry_run=True), only, operation.cluster)
     plan, requests = run_preflight(operation, plan, key)
     check_images(requests, context)
-    return replace(plan, forecast=preview_limits(operation, plan))
+    forecast = preview_limits(operation, plan)
+    if operation.starting:
+        preview_worker_images(operation, forecast)
+    return replace(plan, forecast=forecast)
 
 
 def restrict_plan(plan: StartPlan, names: Collection[str] | None, cluster: ClusterRecord) -> StartPlan:
@@ -317,8 +336,11 @@ def setup_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     commit_limits(operation, plan)
     refresh_all_nodes(operation, listing)
     connect(operation, key, 3 * cluster.login.probe_timeout)
-    arm_timers(operation)
-    report = configure(operation, options)
+    with WorkerImages(operation, options) as images:
+        images.launch()
+        arm_timers(operation)
+        images.build()
+        report = configure(operation, options, finish=images.finish)
     check_baked_images(operation, operation.cluster.specs)
     return report
 

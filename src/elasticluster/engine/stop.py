@@ -18,11 +18,12 @@ from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.operation import Context, Operation, reject_bake_cluster, update_home_server
-from elasticluster.engine.plan import StopPlan, find_instance_ids, plan_start, plan_stop
+from elasticluster.engine.plan import StopPlan, find_instance_ids, list_builders, plan_start, plan_stop
 from elasticluster.engine.removal.unsaved import mark_checked, report_shutdown
 from elasticluster.engine.sweep import destroy_all, pause_all
 from elasticluster.engine.volumes.attach import flush_volumes
 from elasticluster.engine.wait import wait_until
+from elasticluster.engine.worker_images import delete_builders, delete_worker_images
 from elasticluster.exceptions import CloudProviderError, CredentialsError, ElastiClusterError, InstanceError
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeRecord, NodeState
 
@@ -232,6 +233,8 @@ def pause_cluster_nodes(
         recorder.observe(operation.cluster, listing)
         recorder.log_losses(stopping=False)
         recorder.save_jobs(ending=True)
+    if whole or cluster.stored_on in staying:  # no autoscaler would delete them
+        delete_builders(operation, list_builders(cluster, listing), "the cluster is being paused")
     report_shutdown(operation, instances, listing, pausing=True)
     before = [operation.node(name) for name in instances]
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
@@ -384,12 +387,14 @@ def _list_all_instances(operation: Operation) -> tuple[Sequence[str], Sequence[I
     found: dict[str, None] = {}
     unknown = [node for node in cluster.nodes if not node.instance_id]
     pending = [node.name for node in unknown if node.state is NodeState.CREATING and node.batch]
+    building = {kind for kind, build in cluster.image_builds.items() if build.since}
     for attempt in range(_LIST_ATTEMPTS + len(unknown) // _CREATED_BETWEEN_LISTINGS):
         if attempt:
             context.clock.sleep(context.polling_interval)
         instances = list_cluster_instances(cluster, context.provider, strict=True)
         found |= dict.fromkeys(plan_stop(cluster, instances).instances)
         resolved = all(find_instance_ids(cluster, pending, instances).values())
+        resolved &= building <= {builder.tags.kind for builder in list_builders(cluster, instances)}
         if resolved or not context.provider.tags_instances:  # without tags, only recorded IDs are listed
             break
     return tuple(found), instances
@@ -417,6 +422,9 @@ def _release(operation: Operation) -> dict[str, str]:
             operation.context.provider.release(operation.cluster.uuid)
         except CloudProviderError as error:
             errors["shared resources"] = str(error)
+        cluster, context = operation.cluster, operation.context
+        if cluster.image_builds or cluster.adopted:  # a record that was rebuilt from tags has no builds
+            errors |= delete_worker_images(context.provider, cluster.uuid, context.clock, operation.tell)
     return errors
 
 

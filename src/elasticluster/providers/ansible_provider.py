@@ -24,7 +24,13 @@ from elasticluster.providers.legacy_setup import GroupList
 from elasticluster.providers.registry import get_capabilities
 from elasticluster.setup import demand, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
-from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable
+from elasticluster.setup.bake import (
+    announce_hardware,
+    image_digest,
+    install_packages,
+    list_packages,
+    restrict_to_cacheable,
+)
 from elasticluster.setup.causes import CauseTracker
 from elasticluster.setup.check import check_setup, find_problems, iter_variable_warnings
 from elasticluster.setup.footprint import list_footprints
@@ -260,6 +266,10 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def leave(self, job: SetupJob, tell: Listener) -> SetupResult:
         return leave_services(self._settings, job, tell, SystemClock())
+
+    def announce_hardware(self, job: SetupJob, tell: Listener) -> SetupResult:
+        """Give the controllers the hardware that was measured on image builders."""
+        return announce_hardware(self._settings, job, tell)
 
     def image_key(self, kind: str) -> str:
         return image_digest(self._settings, kind)

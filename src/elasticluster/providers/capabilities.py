@@ -38,6 +38,8 @@ class Capabilities:
         autoscaler_needs: what a template must supply for an autoscaler on the frontend, if anything.
         autoscaler_help: a sentence or two on how to supply it, for `init` and `config check`.
         shares_home: whether ``node_vars`` reports a shared ``/home``, for checks that run without the cloud.
+        snapshots_need_instance: whether an instance must exist until its image is complete. Otherwise it is
+            deleted as soon as ``capture_instances`` returns, also after a request that did not wait.
     """
 
     billed: bool | None = None
@@ -53,3 +55,4 @@ class Capabilities:
     secret_variables: tuple[str, ...] = ()
     credential_files: tuple[str, ...] = ()
     shares_home: bool = False
+    snapshots_need_instance: bool = False

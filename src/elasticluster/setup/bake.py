@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from itertools import takewhile
@@ -13,15 +14,19 @@ from pathlib import Path
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob
 from elasticluster.model import Json, SetupResult
+from elasticluster.naming import is_builder, name_builder
 from elasticluster.setup.image_inputs import ImageInputs, list_source_files, load_image_inputs
+from elasticluster.setup.inventory import get_nodes_to_notify
 from elasticluster.setup.legacy_variables import OLD
 from elasticluster.setup.progress import ProgressEstimator
-from elasticluster.setup.runner import PlaybookRun, play
+from elasticluster.setup.runner import PlaybookRun, play, set_up
 from elasticluster.setup.settings import BAKE, PLAYBOOKS, Settings
 from elasticluster.setup.systems import ROLES, System
 from elasticluster.setup.variables import convert_variables, known_variables
 
 _COMMON_PACKAGES = "common_packages"
+_HARDWARE = "elasticluster_hardware"
+_PLAIN_RE = re.compile(r"(?!__)[\w./-]*")  # Ansible gives keys such as __ansible_vault a meaning
 _MAX_HASHED_BYTES = 2**24  # larger files, such as release archives, are identified by their size and time
 
 
@@ -76,8 +81,30 @@ def restrict_to_cacheable(settings: Settings) -> Settings | None:
 def install_packages(settings: Settings, job: SetupJob, emit: Listener) -> SetupResult:
     """Install packages on the usable nodes, then remove node-specific state before imaging."""
     progress = ProgressEstimator([system.name for system in settings.systems], emit)
+    if any(is_builder(node.name) for node in job.cluster.nodes):  # the saved inventory is its cluster's
+        measuring = {**settings.ansible, "elasticluster_shared_facts": _HARDWARE}  # read by the callback
+        settings = replace(settings, storage_path="", ansible=measuring)
     events, error = play(settings, job, PlaybookRun(playbooks=(str(BAKE),), whole=True), progress.listen)
-    return SetupResult(failures=events.failures, error=error)
+    reports = ((name, facts.get(_HARDWARE)) for name, facts in events.facts.items())
+    hardware = {name: report for name, report in reports if isinstance(report, dict) and _is_plain(report)}
+    return SetupResult(failures=events.failures, error=error, hardware=hardware)
+
+
+def announce_hardware(settings: Settings, job: SetupJob, emit: Listener) -> SetupResult:
+    """Update the nodes that track membership, as after a resize in which a builder has left."""
+    job = replace(job, leaving=(name_builder(1),))
+    limit = tuple(get_nodes_to_notify(job, settings))
+    playbook_run = PlaybookRun(playbooks=settings.playbooks, limit=limit)
+    return set_up(settings, job, playbook_run, emit) if limit else SetupResult()
+
+
+def _is_plain(value: Json) -> bool:
+    """Return whether a node's reply has only numbers, names and paths, which Ansible would not evaluate."""
+    if isinstance(value, dict):
+        return _is_plain([*value, *value.values()])
+    if isinstance(value, list):
+        return all(map(_is_plain, value))
+    return isinstance(value, int) or (isinstance(value, str) and bool(_PLAIN_RE.fullmatch(value)))
 
 
 def _list_cacheable_groups(settings: Settings, kind: str) -> tuple[str, ...]:

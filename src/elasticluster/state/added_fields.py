@@ -56,6 +56,7 @@ def _list_version_9(cluster: dict[str, Json]) -> _Additions:
     yield cluster, {"has_worked": has_worked, "waiting_edit": None, "fallback": None}
     yield cluster, {"kept_runs": [], "backup": None}
     yield from ((run, {"attempt": 1, "is_kept": False}) for run in _find(cluster, "runs"))
+    yield cluster, {"bake_workers": False, "image_builds": {}}
     for interval in _find(cluster, "unconfirmed_intervals"):
         yield interval, {"instance": "", "charged": False}
     for ledger in _find(cluster, "ledger"):

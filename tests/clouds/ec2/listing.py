@@ -36,6 +36,20 @@ def everything(server: Ec2Server) -> dict[str, list[str]]:
     return {what: sorted(names) for what, names in found.items() if names}
 
 
+def list_captures(server: Ec2Server) -> dict[str, list[str]]:
+    """Return the IDs of the images and snapshots that CreateImage made."""
+    client = server.client()
+    images = client.describe_images(Owners=["self"])["Images"]
+    snapshots = client.describe_snapshots(OwnerIds=["self"])["Snapshots"]
+    client.close()
+    return {
+        "images": [image["ImageId"] for image in images if image["Name"].startswith("elasticluster-")],
+        "snapshots": [
+            item["SnapshotId"] for item in snapshots if "CreateImage" in item.get("Description", "")
+        ],
+    }
+
+
 def list_identities(server: Ec2Server) -> dict[str, list[str]]:
     """Return the names of the IAM roles and instance profiles, omitting empty lists."""
     iam = server.client("iam")

@@ -24,6 +24,28 @@ def test_measured_slurm_worker_size_is_cached_until_the_flavor_changes() -> None
     assert kind_facts([large], table, nodes, cached) == {"compute": {}}
 
 
+def test_first_slurm_worker_fits_the_placeholder_that_was_measured_on_its_image_builder() -> None:
+    filters = load("slurm/filter_plugins/slurm_nodes.py")
+    hardware = {
+        "Boards": 1,
+        "SocketsPerBoard": 1,
+        "CoresPerSocket": 1,
+        "ThreadsPerCore": 2,
+        "RealMemory": 1900,
+    }
+    measured = {"hardware": hardware, "gpus": [], "tmp_mb": 950}
+    node = {"kind": "compute", "cpus": 2, "memory_mb": 2048}
+    kind = node | {"absent": ["compute001"], "vars": {}, "measured": {"slurm": measured}}
+    facts = filters["kind_facts"]([kind], {}, {}, {})
+    placeholder = filters["placeholder_table"]([kind], facts, "cgroup")["compute001"]
+    hostvars = {"compute001": {"slurm_node": measured | {"hardware": hardware | {"RealMemory": 1903}}}}
+    table = filters["worker_table"](
+        ["compute001"], hostvars, {"compute001": node}, {"kinds": facts}, "cgroup"
+    )
+    assert table["compute001"]["options"] | {"State": "FUTURE"} == placeholder["options"]
+    assert filters["kind_facts"]([kind | {"gpus": 1}], {}, {}, {}) == {"compute": {}}  # no driver yet
+
+
 @pytest.mark.parametrize(
     ("limits", "variables", "threads"),
     [("cgroup", {}, 2), ("cgroup", {"slurm_cpus": 2}, None), ("none", {}, None)],

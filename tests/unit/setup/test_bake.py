@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from elasticluster.engine.events import ignore
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.setup.bake import image_digest, list_packages, restrict_to_cacheable
+from elasticluster.setup.bake import image_digest, install_packages, list_packages, restrict_to_cacheable
+from elasticluster.setup.events import PlaybookEvents
 from elasticluster.setup.settings import Settings
 
 VARIABLES = {"compute": {"common_packages": "vim,tmux", "slurm_conf": "{KillWait: 60, MinJobAge: 7}"}}
@@ -212,3 +215,16 @@ def test_restrict_to_cacheable_does_not_modify_the_original_setup_provider():
     restricted = provider.restrict_to_cacheable()
     assert restricted.image_key("compute") == provider.image_key("compute")
     assert [len(setup.list_packages("compute")) for setup in (restricted, provider)] == [0, 1]
+
+
+@pytest.mark.parametrize(
+    ("gpus", "is_kept"),
+    [(["/dev/nvidia0"], True), (["{{ lookup('pipe', 'id') }}"], False), ({"__ansible_vault": "x"}, False)],
+)
+def test_builders_hardware_is_ignored_unless_it_is_plain_data(
+    monkeypatch: pytest.MonkeyPatch, gpus: Any, *, is_kept: bool
+) -> None:
+    events = PlaybookEvents(facts={"image-builder-1": {"elasticluster_hardware": {"slurm": {"gpus": gpus}}}})
+    monkeypatch.setattr("elasticluster.setup.bake.play", lambda *_: (events, ""))
+    job: Any = SimpleNamespace(cluster=SimpleNamespace(nodes=()))
+    assert bool(install_packages(Settings(groups={}), job, ignore).hardware) == is_kept

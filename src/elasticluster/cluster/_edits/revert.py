@@ -30,8 +30,8 @@ _IMMEDIATE_KEYS = {
 } | {"ssh_from"}
 """The keys that are in force before setup begins, or that do not affect new nodes."""
 
-_AUTOSCALER_KEYS = {key.name for key in tables.AUTOSCALER_KEYS}
-_SCALING_KEYS = {"scale_down_after", *_AUTOSCALER_KEYS}
+_AUTOSCALER_KEYS = {key.name for key in tables.AUTOSCALER_KEYS} - {tables.BAKE_WORKERS.name}
+_SCALING_KEYS = {"scale_down_after", tables.BAKE_WORKERS.name, *_AUTOSCALER_KEYS}
 """Likewise, but they need an elastic kind."""
 
 

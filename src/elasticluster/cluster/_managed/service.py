@@ -26,11 +26,13 @@ from elasticluster.cluster._managed.rounds import ManagedLoop, log_event
 from elasticluster.cluster._managed.settings import ServiceSettings, digest_setup
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.engine.events import Notice, Warned
-from elasticluster.engine.operation import Context
+from elasticluster.engine.operation import Context, Operation
+from elasticluster.engine.plan import list_builders, omit_builders
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.preflight import build_trial_requests
 from elasticluster.engine.ssh_targets import InternalKeyPair
 from elasticluster.engine.wait import wait_until
+from elasticluster.engine.worker_images import delete_builders
 from elasticluster.exceptions import AnsibleError, ClusterNotFound, CredentialsError, ElastiClusterError
 from elasticluster.model import ClusterRecord, ComponentRef, InstanceState, Json, KeyPair
 from elasticluster.providers import AbstractSetupProvider
@@ -153,7 +155,8 @@ def wait_for_resume(cluster: ClusterRecord, context: Context, marker: Path) -> N
         with contextlib.suppress(ElastiClusterError):  # the network may not be up yet
             waiting = (InstanceState.STOPPED, InstanceState.PENDING)
             return marker.exists() or not any(
-                instance.state in waiting for instance in context.provider.list_instances(cluster.uuid)
+                instance.state in waiting
+                for instance in omit_builders(cluster, context.provider.list_instances(cluster.uuid))
             )
         return False
 
@@ -200,6 +203,10 @@ def pause_instances(cluster: ClusterRecord, context: Context) -> None:
     frontend = cluster.node(cluster.autoscaler.node) if cluster.autoscaler else None
     own = [frontend.instance_id] if frontend and frontend.instance_id else []
     others = [node.instance_id for node in cluster.nodes if node.instance_id and node is not frontend]
+    if cluster.image_builds:
+        with contextlib.suppress(ElastiClusterError):
+            builders = list_builders(cluster, context.provider.list_instances(cluster.uuid))
+            delete_builders(Operation(cluster, context), builders, "the cluster is powering off")
     for ids in filter(None, (others, own)):
         for instance, error in context.provider.pause_instances(ids).items():
             context.tell(Warned(f"Could not pause instance {instance}: {error}"))

@@ -36,6 +36,7 @@ STATE = (
     "paused_by",
     "undelivered_limits",
     "unconfirmed_intervals",
+    "image_builds",
 )
 """The fields that the autoscaler and other clients change."""
 

@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from elasticluster.engine._accounting.spans import (
+    BILLED,
     FILE,
     LAUNCH_TIME,
     PRECISION,
@@ -27,7 +28,7 @@ from elasticluster.engine._accounting.stored import (
 from elasticluster.engine._accounting.survey import Survey
 from elasticluster.engine._accounting.totals import get_rate, sum_until
 from elasticluster.engine.ports import EventLog
-from elasticluster.model import ClusterRecord, Interval, Meter, NodeRecord, NodeState, Uptime
+from elasticluster.model import ClusterRecord, Instance, Interval, Meter, NodeRecord, NodeState, Uptime
 
 
 class NodeLog(NamedTuple):
@@ -193,6 +194,39 @@ def note_nodes(cluster: ClusterRecord, now: float) -> ClusterRecord:
         ):
             failed.append(name)
     return note_failed_starts(note_stops(cluster, removed, now), failed)
+
+
+def note_builder_stop(
+    cluster: ClusterRecord, kind: str, time: float, certainty: Certainty = Certainty.KNOWN
+) -> ClusterRecord:
+    """Count the time of a kind's image builder, which is not billed after `time`."""
+    if not ((build := cluster.image_builds.get(kind)) and build.since):
+        return cluster
+    tally = Tally(cluster)
+    tally.add(max(time - build.since, 0), build.hourly if tracks_cost(cluster) else 0, certainty)
+    return tally.apply().with_build(kind, replace(build, since=0))
+
+
+def note_builders(
+    cluster: ClusterRecord, builders: Mapping[str, Instance] | None, now: float, *, bills_stopped: bool
+) -> ClusterRecord:
+    """Count the time of the image builders, given those that the cloud lists by kind, if it has answered."""
+    for kind, build in cluster.image_builds.items():
+        builder, latest = (builders or {}).get(kind), min(now, build.deadline)
+        if not build.since and builder and builder.started_at > build.captured > 0:  # started from outside
+            cluster = note_gap(cluster)
+        if not build.since or (not builder and now < build.since + PRECISION):  # a listing can lag
+            continue
+        if builders is None or (builder and (bills_stopped or builder.state in BILLED)):
+            certainty = Certainty.KNOWN if builder else Certainty.POSSIBLE
+            cluster = note_builder_stop(cluster, kind, now, certainty)
+            cluster = cluster.with_build(kind, replace(build, since=now))
+        elif builder and builder.stopped_at:
+            cluster = note_builder_stop(cluster, kind, builder.stopped_at)
+        else:
+            certainty = Certainty.LIKELY if builder and now > build.deadline else Certainty.POSSIBLE
+            cluster = note_builder_stop(cluster, kind, now if bills_stopped else latest, certainty)
+    return cluster
 
 
 def note_gap(cluster: ClusterRecord) -> ClusterRecord:

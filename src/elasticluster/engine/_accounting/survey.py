@@ -54,8 +54,10 @@ class Survey:
         """Return whether instances may have run that the record does not know of."""
         if self.cluster.stored_on and not self.find(self.cluster.stored_on):
             return True
+        builders = {build.batch for build in self.cluster.image_builds.values()}  # counted separately
         return any(
             self.instances[key].state is not InstanceState.ERROR
+            and self.instances[key].tags.batch not in builders
             and not self.sightings.last(key).off  # a listing can lag behind a removal
             for key in self.instances.keys() - self.ids.values()
         )

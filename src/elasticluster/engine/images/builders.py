@@ -59,9 +59,7 @@ def plan_builders(cluster: ClusterRecord, context: Context, recipes: Sequence[Re
     naming = NodeNamingPolicy()
     # Skip the user data script: it will run on each node that boots from the image.
     specs = _ensure_gateway(cluster, [replace(recipe.spec, image_userdata="") for recipe in recipes])
-    # A running cluster may hold the ports that its nodes publish.
-    specs = [replace(s, extra={k: v for k, v in s.extra.items() if k != "open_ports"}) for s in specs]
-    specs = [*map(_without_fixed_ip, specs)]
+    specs = [*map(prepare_builder_spec, specs)]
     nodes = tuple(NodeRecord(name=naming.new(spec.kind).lower(), spec=spec) for spec in specs)
     kinds = tuple(spec.kind for spec in specs)
     record = replace(
@@ -114,6 +112,11 @@ def _ensure_gateway(cluster: ClusterRecord, specs: list[NodeSpec]) -> list[NodeS
     if _requests_public_ip(gateway):  # a running cluster may hold its fixed `floating_ip`
         extra["request_floating_ip"] = True
     return [replace(specs[0], security_group=gateway.security_group, extra=extra), *specs[1:]]
+
+
+def prepare_builder_spec(spec: NodeSpec) -> NodeSpec:
+    """Remove the ports and the address that a running cluster may hold."""
+    return _without_fixed_ip(replace(spec, extra={k: v for k, v in spec.extra.items() if k != "open_ports"}))
 
 
 def _without_fixed_ip(spec: NodeSpec) -> NodeSpec:

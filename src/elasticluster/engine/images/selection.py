@@ -11,25 +11,12 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.engine.images.keys import ImageContents
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider, SetupProvider
+from elasticluster.engine.worker_images import ImageInspector, is_worker_image
 from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
 from elasticluster.model import InstanceRequest, NodeSpec, PreparedImage
 
 _IMAGE_KEY_RE = re.compile(r"^(cloud|login|setup)$|flavor|image_|playbook|region|_groups$|_var_")
 """Matches the configuration keys that can change which image a node needs."""
-
-
-@runtime_checkable
-class ImageInspector(Protocol):
-    """Optional methods of a cloud provider that bakes images."""
-
-    def list_all_images(self) -> list[PreparedImage]:
-        """Return all baked images, including incomplete ones, whose key is empty."""
-
-    def check_capture(self, spec: NodeSpec) -> None:
-        """Raise :class:`UnsupportedError` if a node with this spec cannot be captured as an image."""
-
-    def check_boot(self, spec: NodeSpec) -> None:
-        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
 
 
 @runtime_checkable
@@ -46,13 +33,6 @@ class Match:
 
     image: PreparedImage
     missing: int
-
-
-def list_all_images(provider: CloudProvider) -> list[PreparedImage]:
-    """Return every baked or cached image and every leftover snapshot on a cloud, for any owner."""
-    if not provider.captures_instances:
-        return []
-    return provider.list_all_images() if isinstance(provider, ImageInspector) else provider.list_images()
 
 
 def find_boot_problem(provider: CloudProvider, spec: NodeSpec, image_id: str) -> str:
@@ -114,8 +94,13 @@ def check_images(requests: Sequence[InstanceRequest], context: Context) -> None:
     context.setup.check_images({kind: context.provider.os_release(spec) for kind, spec in specs.items()})
 
 
-def list_owned_images(owner: str, context: Context) -> list[PreparedImage]:
-    return [image for image in context.provider.list_images() if image.tags.owner == owner]
+def list_owned_images(owner: str, context: Context, uuid: str = "") -> list[PreparedImage]:
+    """Return an owner's baked images, and the worker images of the cluster with this UUID."""
+    return [
+        image
+        for image in context.provider.list_images()
+        if (image.tags.uuid == uuid if is_worker_image(image) else image.tags.owner == owner)
+    ]
 
 
 def match_images(
@@ -126,7 +111,9 @@ def match_images(
     for selector, spec in {get_image_selector(spec): spec for spec in specs}.items() if images else ():
         contents = describe_image(context.setup, spec)
         if contents.software and (base := context.provider.image_base(spec)):
-            matches[selector] = find_best_image(replace(contents, base=base), images)
+            own = [image for image in images if is_worker_image(image) and image.tags.kind == spec.kind]
+            found = (find_best_image(replace(contents, base=base), group) for group in (own, images))
+            matches[selector] = min(filter(None, found), key=lambda match: match.missing, default=None)
     return matches
 
 
@@ -153,16 +140,19 @@ def check_baked_images(
     if not (context.provider.captures_instances and any(map(context.setup.image_key, kinds))):
         return {}
     try:
-        images = list_owned_images(cluster.owner, context)
+        images = list_owned_images(cluster.owner, context, cluster.uuid)
         matches = match_images(specs, context, images)
     except CloudProviderError as error:
         operation.warn(f"Cannot list baked images: {error.message}")
         return {}
     if any(map(_IMAGE_KEY_RE.search, cluster.overrides)):  # `bake` reads only the template
         return matches
-    if any(image.tags.template == cluster.template for image in images):
-        _suggest_baking_again(operation, matches)
-    else:
+    if any(image.tags.template == cluster.template and not is_worker_image(image) for image in images):
+        covered = cluster.elastic if cluster.bake_workers else ()
+        _suggest_baking_again(
+            operation, {key: match for key, match in matches.items() if key[0] not in covered}
+        )
+    elif not cluster.bake_workers:
         _suggest_baking(operation, [spec for spec in elastic if not matches.get(get_image_selector(spec))])
     return matches
 

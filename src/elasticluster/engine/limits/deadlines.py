@@ -81,9 +81,15 @@ def plan_budget(cluster: ClusterRecord, now: float) -> ClusterRecord:
     if budget and cost.hourly is None:
         return cluster
     if budget and cost.hourly:
-        remaining = budget - sum_charged(cluster, now)
+        remaining = budget - sum_charged(cluster, now) - _sum_reserved(cluster)
         deadline = now + min(max(remaining, 0) / cost.hourly * HOUR, _HORIZON)
     return replace(cluster, timers=replace(cluster.timers, budget_deadline=deadline))
+
+
+def _sum_reserved(cluster: ClusterRecord) -> float:
+    """Return what the image builders can still spend before they power off."""
+    running = (build for build in cluster.image_builds.values() if build.since)
+    return sum((build.hourly or 0) * max(build.deadline - build.since, 0) / HOUR for build in running)
 
 
 def describe_budget_gap(cluster: ClusterRecord, now: float, uncharged: float) -> str:

@@ -12,6 +12,8 @@ from elasticluster.engine._accounting.survey import Survey
 from elasticluster.engine.flavors import adopt_flavors, can_change_flavors
 from elasticluster.engine.limits.pause import explain_stops, mark_paused
 from elasticluster.engine.operation import Context
+from elasticluster.engine.plan import list_builders
+from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.sweep import adopt_workers
 from elasticluster.model import ClusterRecord, Instance, InstanceState, NodeState
 
@@ -31,7 +33,7 @@ def reconcile(
         adopt: add a node for each elastic worker that the record lacks.
         powered_off: when the coordinator says that a limit last powered it off, if it has been asked.
     """
-    now = context.wall_time()
+    now, cluster = context.wall_time(), count_builders(cluster, context, listing)
     with observe.editing(context.log) as sightings:
         if listing is None:
             return observe.count_spans(Survey(cluster, sightings, None, now), {})
@@ -44,6 +46,21 @@ def reconcile(
             survey = _observe(adopted, context, listing, sightings, now, new)
             cluster = _count(survey, context, powered_off)
     return observe.note_gap(cluster) if survey.has_strangers() else cluster
+
+
+def count_builders(
+    cluster: ClusterRecord, context: Context, listing: Sequence[Instance] | None
+) -> ClusterRecord:
+    """Return the record with the time of its image builders in the totals."""
+    if not cluster.image_builds:
+        return cluster
+    builders = None if listing is None else {item.tags.kind: item for item in list_builders(cluster, listing)}
+    now = context.wall_time()
+    return observe.note_builders(cluster, builders, now, bills_stopped=bills_stopped(context.provider))
+
+
+def bills_stopped(provider: CloudProvider) -> bool:
+    return bool(getattr(getattr(provider, "capabilities", None), "bills_stopped", False))
 
 
 def _observe(
@@ -82,5 +99,4 @@ def _count(survey: Survey, context: Context, powered_off: float | None) -> Clust
 
 def _bills_stopped(cluster: ClusterRecord, context: Context) -> bool:
     """Return whether a node that has powered off may still be billed. A managed autoscaler prevents that."""
-    capabilities = getattr(context.provider, "capabilities", None)
-    return bool(getattr(capabilities, "bills_stopped", False)) and not cluster.autoscaler
+    return bills_stopped(context.provider) and not cluster.autoscaler

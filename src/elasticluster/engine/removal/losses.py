@@ -10,6 +10,7 @@ from elasticluster.engine.interfaces.systems import HOME, StoredData
 from elasticluster.engine.operation import Context
 from elasticluster.engine.volumes.attach import get_volume_specs
 from elasticluster.engine.volumes.filesystems import FORMATTED
+from elasticluster.engine.worker_images import is_worker_image
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, PreparedImage, Volume
 
@@ -76,7 +77,7 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
         images = context.provider.list_images() if context.provider.captures_instances else []
     except ElastiClusterError as error:
         errors.append(error.message)
-    ours = (cluster.owner, cluster.template)
+    ours, images = (cluster.owner, cluster.template), [item for item in images if not is_worker_image(item)]
     return StopImpact(
         lost=tuple(lost) if home_is_kept else (HOME, *lost),
         volumes=tuple(volumes),

@@ -18,11 +18,12 @@ from elasticluster.engine.kinds import get_history, with_history
 from elasticluster.engine.limits.activity import is_powering_off
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context, with_address
-from elasticluster.engine.plan import plan_start
+from elasticluster.engine.plan import omit_builders, plan_start
 from elasticluster.engine.removal.unsaved import find_paused_with_data, get_unsaved
 from elasticluster.engine.scaling.planner import ScalePlan, plan_scale
 from elasticluster.engine.setup_job import get_node_size
 from elasticluster.engine.ssh_targets import build_ssh_target, build_ssh_targets
+from elasticluster.engine.worker_images import find_finished_builders
 from elasticluster.exceptions import (
     ElastiClusterError,
     ReadinessError,
@@ -51,6 +52,7 @@ class Round:
         instances: the cloud's listing.
         members: the instance IDs that the record had at that time.
         queues: the files to watch for submissions, and how to reach their masters.
+        builders: the image builders to delete, with the reasons.
     """
 
     plan: ScalePlan
@@ -63,6 +65,7 @@ class Round:
     instances: Sequence[Instance] = ()
     members: frozenset[str | None] = frozenset()
     queues: Mapping[QueueFiles, SshTarget] = field(default_factory=dict)
+    builders: Mapping[Instance, str] = field(default_factory=dict)
 
     def send_heartbeat(self, transitions: Mapping[str, str] | None = None) -> None:
         """Write a heartbeat file on each master node, with the faults and `transitions` for the dashboard.
@@ -156,7 +159,7 @@ def plan_round(
     paused = find_paused_with_data(cluster, context, present, _list_closed(demands))
     plan = plan_scale(
         cluster.with_nodes(*paused),
-        instances,
+        omit_builders(cluster, instances),
         demands,
         context.wall_time(),
         unreachable,
@@ -173,6 +176,7 @@ def plan_round(
         instances=instances,
         members=frozenset(node.instance_id for node in cluster.nodes),
         queues=_find_queues(live, context, demands),
+        builders={} if state and state.in_progress else find_finished_builders(cluster, context, instances),
     )
 
 
@@ -181,7 +185,7 @@ def check_queue(cluster: ClusterRecord, context: Context, previous: Round) -> Qu
     demands, now = _query_demand(cluster, context, previous.ask), context.wall_time()
     outdated = previous.members != {node.instance_id for node in cluster.nodes}
     needs_nodes = any(demand.jobs for demand in demands) and (
-        outdated or bool(plan_scale(cluster, previous.instances, demands, now).add)
+        outdated or bool(plan_scale(cluster, omit_builders(cluster, previous.instances), demands, now).add)
     )
     live = _with_live_addresses(cluster, plan_start(cluster, previous.instances).present)
     queues = _find_queues(live, context, demands)

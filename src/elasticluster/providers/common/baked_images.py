@@ -26,7 +26,7 @@ class BakedImages(ABC):
 
     @abstractmethod
     def capture(self, request: ImageRequest) -> None:
-        """Stop an instance, create an image of its boot disk, and wait until the image can be booted."""
+        """Stop an instance, and create an image of its boot disk; see :attr:`ImageRequest.wait`."""
 
     @abstractmethod
     def list_all(self) -> list[PreparedImage]:

@@ -11,7 +11,7 @@ from elasticluster._util.parsing import parse_float, quote
 from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.exceptions import ConfigurationError, ImageError
 from elasticluster.model import ImageRequest, PreparedImage, Tags
-from elasticluster.naming import object_name
+from elasticluster.naming import is_builder, object_name
 from elasticluster.providers.common.baked_images import BakedImages
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.tags import EMPTY, PREFIX, to_strings, to_tags
@@ -101,7 +101,8 @@ def _get_repository(key: str) -> str:
 
 def _build_tag(tags: Tags, key: str) -> str:
     """Return an image tag derived from the content key, owner, template and node kind."""
-    return object_name(tags.template, digest(tags.owner, key), tags.kind)
+    owner = tags.uuid if is_builder(tags.node) else tags.owner  # a worker image belongs to one cluster
+    return object_name(tags.template, digest(owner, key), tags.kind)
 
 
 def _build_labels(request: ImageRequest) -> dict[str, str]:

@@ -66,6 +66,7 @@ def container_options(
         mounts: volumes by mount point; defaults to the cluster's ``/home`` volume.
     """
     network = network_name(shared)
+    mounts = {"/home": volume_name(shared)} if mounts is None else mounts
     return {
         "image": image,
         "entrypoint": ["/bin/sh", "-c", _INIT],
@@ -78,7 +79,7 @@ def container_options(
         "tty": True,  # creates /dev/console, which captures boot messages
         "stop_signal": "SIGRTMIN+3",  # systemd's "halt"; SIGTERM would take ten seconds
         "ports": [SSH_PORT],
-        "host_config": _host_config(api, flavor, shared, mounts or {"/home": volume_name(shared)}),
+        "host_config": _host_config(api, flavor, shared, mounts),
         "networking_config": {"EndpointsConfig": {network: api.create_endpoint_config(aliases=[tags.node])}},
     }
 

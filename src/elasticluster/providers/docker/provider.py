@@ -32,6 +32,7 @@ from elasticluster.model import (
     Resource,
     Tags,
 )
+from elasticluster.naming import is_builder
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.common.errors import Failures, attempt_all, collect_created, run_each
@@ -297,6 +298,8 @@ class DockerProvider(CommonCloudProvider):
         ) as api:
             shared = self._shared_tags.get(tags.uuid, tags)
             mounts = self._mounts.get(tags.uuid, {"/home": node.volume_name(shared)})
+            if is_builder(name):  # preparing it for imaging would delete the users' keys in a shared /home
+                mounts = {}
             options = node.container_options(api, image, flavor, tags, shared, mounts)
             ports.publish(options, request.spec)
             if not fuse:

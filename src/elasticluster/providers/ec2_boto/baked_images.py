@@ -57,9 +57,13 @@ class Ec2Images(BakedImages):
         def is_finished() -> bool:
             found = _find_image(self._cloud, image_id)
             states[:] = [image["State"] for image in found if image["State"] != _PENDING]
-            return bool(states)
+            # A snapshot has the disk's contents from when it began, so the instance is no longer needed.
+            return bool(states or (not request.wait and _get_snapshot_ids(found)))
 
-        if not self._cloud.wait_until(is_finished, _CAPTURE_TIMEOUT, interval=10) or states != [AVAILABLE]:
+        interval = 10 if request.wait else 3
+        if not self._cloud.wait_until(is_finished, _CAPTURE_TIMEOUT, interval=interval) or {*states} - {
+            AVAILABLE
+        }:
             self._delete(image_id)
             raise ImageError(
                 f"Cannot create an image from instance '{request.instance_id}' (state: {states or _PENDING})."

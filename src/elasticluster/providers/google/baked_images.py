@@ -36,7 +36,9 @@ class GoogleImages(BakedImages):
             "labels": {**self._cloud.labels, UUID: request.tags.uuid},
             "sourceDisk": "projects/" + source.partition("/projects/")[2],
         }
-        self._cloud.complete(action, "POST", "global/images", image, ImageError)
+        creation = self._cloud.change(action, "POST", "global/images", image, ImageError)
+        if request.wait or creation["status"] == "DONE":  # it may have failed at once
+            self._cloud.finish(action, creation, ImageError)
 
     def list_all(self) -> list[PreparedImage]:
         found = self._cloud.list_all(

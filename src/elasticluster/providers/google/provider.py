@@ -91,6 +91,7 @@ class GoogleCloudProvider(BatchCloudProvider):
     """
 
     capabilities = Capabilities(
+        snapshots_need_instance=True,
         billed=True,
         firewall_hint=SSH_FROM_HINT,
         opens_ports=True,

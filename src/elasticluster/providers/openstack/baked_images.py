@@ -46,9 +46,11 @@ class GlanceImages(BakedImages):
         )
 
         def is_active() -> bool:
-            return any(image.id == created.id and image.key for image in self.list_all())
+            if not (image := self.describe(created.id)):  # Nova deletes an image that it cannot finish
+                raise ImageError(f"Creating an image from server '{server}' failed.")
+            return bool(image.key)
 
-        if not self._cloud.wait_until(is_active, _CAPTURE_TIMEOUT):
+        if request.wait and not self._cloud.wait_until(is_active, _CAPTURE_TIMEOUT):
             self._delete(created.id)
             raise ImageError(
                 f"Creating an image from server '{server}' timed out after {_CAPTURE_TIMEOUT} s."

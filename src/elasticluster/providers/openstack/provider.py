@@ -104,6 +104,7 @@ class OpenStackCloudProvider(BatchCloudProvider):
     """
 
     capabilities = Capabilities(
+        snapshots_need_instance=True,
         billed=True,
         bills_stopped=True,
         autoscaler_needs="consent",

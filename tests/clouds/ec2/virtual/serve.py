@@ -18,6 +18,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -127,6 +128,15 @@ def _capture_instance(cloud: VirtualCloud, call: Call, done: Done) -> Answer:
     return answer
 
 
+def _describe_images(cloud: VirtualCloud, call: Call, done: Done) -> Answer:
+    """DescribeImages: a new image has no snapshot until its instance has shut down."""
+    answer, images = done(call), cloud.backend(call.region).amis
+    for image in filter(None, map(images.get, cloud.captures.values())):
+        snapshot = f"<snapshotId>{image.ebs_snapshot.id}</snapshotId>".encode()
+        answer = replace(answer, body=answer.body.replace(snapshot, b""))
+    return answer
+
+
 def _exit_on_error(arguments: threading.ExceptHookArgs) -> None:
     """A cloud without its hypervisor would only make a test wait."""
     traceback.print_exception(arguments.exc_value)
@@ -139,6 +149,7 @@ def main(options: dict[str, Any]) -> None:
     threading.excepthook = _exit_on_error
     RULES["StartInstances"] = _start_stopped_instances  # type: ignore[index]
     RULES["CreateImage"] = _capture_instance  # type: ignore[index]
+    RULES["DescribeImages"] = _describe_images  # type: ignore[index]
     server = Server(options)
     Listener(server.serialize(InstanceMetadata(server.cloud)), METADATA, 80)
     Listener(server.serialize(server.serve_api), SERVICES, API_PORT)

@@ -163,6 +163,7 @@ def test_error_for_a_flavor_outside_the_aws_free_plan_explains_how_to_list_free_
 def test_max_workers_option_enables_autoscaler_on_a_large_enough_frontend(init, ec2):
     log_in_to_aws(init.home, ec2)
     settings = init.ok("aws", "--max-workers=3", "--flavor=t3.nano", "--system=htcondor", "--name=grid")
+    assert settings["bake_workers"] == "yes"
     expected = {"compute_nodes": "0", "compute_nodes_max": "3", "autoscaler": "managed"}
     assert settings.items() >= expected.items()
     kinds = make_creator(init.home / ".elasticluster/config").load_template("grid").kinds

@@ -1,6 +1,7 @@
 """Container options that depend on the engine's host, which need not be this one."""
 
 import os
+from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
@@ -78,11 +79,11 @@ def launch(engine, tmp_path):
         max_parallel=1,
     )
 
-    def launch():
+    def launch(**changes):
         provider, events = DockerProvider(docker_host="unix:///nonexistent"), []
         provider._engine._api = engine
         provider.preflight(CLUSTER, [request], events.append)
-        failures = provider.create_instances(request).failures
+        failures = provider.create_instances(replace(request, **changes)).failures
         return failures, [event.text for event in events if isinstance(event, Notice)]
 
     return launch
@@ -95,6 +96,11 @@ def list_devices(configs):
 def test_nodes_are_not_confined_by_selinux(engine, launch):
     launch()
     assert ["label=disable" in config["SecurityOpt"] for config in engine.created] == [True, True]
+
+
+def test_image_builder_does_not_mount_the_home_directories_that_it_would_clean(engine, launch):
+    launch(names=("x001", "image-builder-1"))
+    assert [len(config.get("Binds") or ()) for config in engine.created] == [1, 0]
 
 
 def test_engine_in_a_vm_is_asked_for_its_fuse_device(engine, launch, caplog):

@@ -164,10 +164,7 @@ def worker_table(
         live_facts = variables.get("slurm_node")
         if pending and name in pending and not cached.get(name):
             live_facts = similar[pending[name]]
-        facts = {key: live_facts[key] for key in ("hardware", "gpus")} if live_facts else cached.get(name, {})
-        if live_facts and live_facts.get("tmp_mb"):
-            # Round down with a margin: Slurm drains a node that has less than configured.
-            facts = {**facts, "tmp_mb": live_facts["tmp_mb"] * 95 // 10000 * 100}
+        facts = _select_facts(live_facts) if live_facts else cached.get(name, {})
         facts = _prefer_kind_facts(facts, saved.get("kinds", {}).get(provider_info["kind"]), provider_info)
         size = {key: variables.get(f"slurm_{key}") for key in ("cpus", "memory_mb")}
         measured = facts.get("hardware") if limits != "none" and not any(size.values()) else {}
@@ -190,6 +187,22 @@ def worker_table(
             "found": facts,
         }
     return table
+
+
+def _select_facts(live_facts: Options) -> Options:
+    """Return the part of a slurm_facts result that describes a worker in slurm.conf."""
+    facts = {key: live_facts[key] for key in ("hardware", "gpus")}
+    if live_facts.get("tmp_mb"):
+        # Round down with a margin: Slurm drains a node that has less than configured.
+        facts["tmp_mb"] = live_facts["tmp_mb"] * 95 // 10000 * 100
+    return facts
+
+
+def _get_builder_facts(kind: Options) -> Options:
+    """Return what was measured on a kind's image builder, unless its GPUs had no driver yet."""
+    measured = kind.get("measured", {}).get("slurm")
+    has_gpus = kind.get("gpus") or kind.get("vars", {}).get("slurm_gpus")
+    return _select_facts(measured) if measured and (measured["gpus"] or not has_gpus) else {}
 
 
 def _prefer_kind_facts(facts: Options, kind: Options | None, provider_info: Options) -> Options:
@@ -239,6 +252,7 @@ def kind_facts(
 ) -> dict[str, Options]:
     """Map each elastic node kind to the facts most recently gathered from one of its workers.
 
+    Until it has had a worker, the facts from its image builder are used.
     The facts are kept after the kind's last node is removed, but discarded if its flavor or image changes.
     """
     facts = {}
@@ -250,6 +264,8 @@ def kind_facts(
         }
         previous = cached.get(kind["kind"], {})
         facts[kind["kind"]] = previous if previous.get("spec") == spec else {}
+        if not facts[kind["kind"]] and (measured := _get_builder_facts(kind)):
+            facts[kind["kind"]] = {**measured, "spec": spec}
         for name, worker in table.items():
             if worker["found"] and all(nodes[name].get(key) == spec[key] for key in spec):
                 facts[kind["kind"]] = {**worker["found"], "spec": spec}

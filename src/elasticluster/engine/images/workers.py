@@ -1,0 +1,264 @@
+"""Build a cluster's own worker images while a `start` or `setup` configures its nodes.
+
+The images are only an optimization: whatever goes wrong, the operation warns and continues. Only the thread
+of the operation writes the record.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection, Mapping
+from concurrent.futures import Future
+from dataclasses import replace
+from functools import partial
+from typing import Protocol, Self, runtime_checkable
+
+from elasticluster._util.hints import CommandLine
+from elasticluster._util.pool import run_in_background
+from elasticluster.engine._accounting.observe import note_builder_stop
+from elasticluster.engine._accounting.stored import Certainty
+from elasticluster.engine._accounting.totals import get_rate
+from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.configure import StartOptions
+from elasticluster.engine.events import Event, Listener, Phase, Warned
+from elasticluster.engine.home_server import find_server
+from elasticluster.engine.images.worker_builder import Builder
+from elasticluster.engine.images.worker_plan import (
+    WorkerImagePlan,
+    describe_builder,
+    describe_obstacle,
+    plan_worker_images,
+)
+from elasticluster.engine.limits.enforce import relax_budget
+from elasticluster.engine.limits.reconcile import bills_stopped, count_builders
+from elasticluster.engine.operation import Operation
+from elasticluster.engine.plan import list_builders
+from elasticluster.engine.ports import SetupJob
+from elasticluster.engine.setup_job import make_setup_job
+from elasticluster.engine.ssh_targets import gateway
+from elasticluster.engine.volumes.attach import attach_volumes
+from elasticluster.engine.worker_images import delete_builders, is_ready
+from elasticluster.exceptions import CloudProviderError, ElastiClusterError
+from elasticluster.model import SET_UP, ClusterRecord, ImageBuild, Json, Report, SetupResult, Verdict
+from elasticluster.naming import name_builder
+
+_PRICE_TIMEOUT = 10  # seconds
+
+
+@runtime_checkable
+class HardwareAnnouncer(Protocol):
+    """An optional method of a setup provider whose schedulers describe workers before they exist."""
+
+    def announce_hardware(self, job: SetupJob, tell: Listener) -> SetupResult:
+        """Update only the controllers. ``job.kind_vars`` has what was ``measured`` on some kinds."""
+
+
+def preview_worker_images(operation: Operation, forecast: ClusterRecord) -> None:
+    """Say which builders a start would launch, given the record with its prices and deadlines."""
+    if forecast.bake_workers and not _is_for_one_run(forecast):
+        plan = plan_worker_images(forecast, operation.context)
+        for recipe in plan.recipes.values():
+            operation.note(describe_builder(forecast, recipe.spec))
+        for kind, reason in plan.obstacles.items():
+            operation.warn(describe_obstacle(kind, reason))
+
+
+def _is_for_one_run(cluster: ClusterRecord) -> bool:
+    """A run's cluster grows at once, and seldom again, so only ``--set`` gives it images."""
+    return any(run.owns_cluster for run in cluster.runs) and "bake_workers" not in cluster.overrides
+
+
+class WorkerImages:
+    """Call :meth:`launch`, :meth:`build` and :meth:`finish` in order. Leaving the block early cancels."""
+
+    def __init__(self, operation: Operation, options: StartOptions) -> None:
+        cluster = operation.cluster
+        is_relevant = bool(cluster.bake_workers or cluster.image_builds) and not _is_for_one_run(cluster)
+        self._is_enabled = is_relevant and options.configure and not options.extra_args  # as for the cache
+        self._operation, self._plan = operation, WorkerImagePlan()
+        self._builders: list[Builder] = []
+        self._futures: list[Future[None]] = []
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_exc: object) -> None:
+        with contextlib.suppress(ElastiClusterError):  # do not mask the original error
+            self._cancel()
+
+    def launch(self) -> None:
+        """Request the builders. The nodes must have been requested, so that they get the quota first."""
+        operation, context = self._operation, self._operation.context
+        if not self._is_enabled or any(operation.node(name).failure for name in operation.requested):
+            return
+        operation.cluster = operation.prices.apply(operation.cluster, _PRICE_TIMEOUT)
+        self._plan = plan = plan_worker_images(operation.cluster, context)
+        try:
+            self._delete_earlier_builders()
+            if plan.recipes and not operation.preparing:
+                context.provider.prepare(operation.cluster, context.store.key_pair(operation.cluster))
+        except CloudProviderError as error:
+            plan.obstacles |= dict.fromkeys(plan.recipes, error.message)
+            plan.recipes = {}
+        for number, (kind, recipe) in enumerate(plan.recipes.items(), start=1):
+            builder = Builder(operation, recipe, name_builder(number), plan.deadline)
+            try:
+                builder.check()
+            except CloudProviderError as error:
+                plan.obstacles[kind] = error.message
+                continue
+            operation.note(describe_builder(operation.cluster, recipe.spec))
+            hourly, now = get_rate(operation.cluster, recipe.spec), context.wall_time()
+            build = ImageBuild(
+                key=builder.key, batch=builder.batch, since=now, deadline=plan.deadline, hourly=hourly
+            )
+            operation.cluster = operation.cluster.with_build(kind, build)
+            operation.save()
+            self._builders.append(builder)
+            if not operation.cluster.limits.budget:  # otherwise the nodes' deadlines must allow for it first
+                builder.launch()
+        for kind, reason in plan.obstacles.items():
+            operation.warn(describe_obstacle(kind, reason))
+
+    def build(self) -> None:
+        """Let the builders work in the background. The nodes must be reachable, and have their deadlines."""
+        for builder in self._builders:
+            builder.launch()
+        cluster = self._operation.cluster
+        is_managed = bool(cluster.autoscaler and cluster.autoscaler.enabled)
+        self._futures = [
+            run_in_background(partial(builder.build, gateway(cluster), can_hand_over=is_managed))
+            for builder in self._builders
+        ]
+
+    def finish(self, report: Report) -> Report:
+        """Wait for the builders, and delete the outdated images, unless the setup has failed."""
+        operation, builders = self._operation, self._builders
+        if not self._is_enabled:
+            return report
+        if report.verdict is Verdict.NOT_READY:
+            self._cancel()
+            return replace(report, cluster=operation.cluster)
+        if builders:
+            with operation.phase(Phase.CAPTURE, len(builders)):
+                for builder, future in zip(builders, self._futures, strict=True):
+                    future.result()
+                    operation.done(Phase.CAPTURE, builder.name)
+            for builder in builders:
+                self._report(builder)
+            self._record()
+            self._announce({builder.kind: builder.hardware for builder in builders if builder.hardware})
+        self._delete_outdated(
+            {*self._plan.obstacles, *(builder.kind for builder in builders if builder.error)}
+        )
+        return replace(report, cluster=operation.cluster)
+
+    def _delete_earlier_builders(self) -> None:
+        operation = self._operation
+        if not (operation.cluster.image_builds or operation.cluster.adopted):
+            return
+        listing = list_cluster_instances(operation.cluster, operation.context.provider)
+        operation.cluster = count_builders(operation.cluster, operation.context, listing)
+        is_managed = operation.cluster.autoscaler and operation.cluster.autoscaler.enabled
+        needed = self._plan.pending if is_managed else ()
+        unneeded = [
+            builder
+            for builder in list_builders(operation.cluster, listing)
+            if builder.tags.kind not in needed
+        ]
+        failed = delete_builders(operation, unneeded, "an earlier command left it")
+        for kind in [*self._plan.recipes]:
+            if any(builder.tags.kind == kind for builder in failed):
+                del self._plan.recipes[kind]
+                self._plan.obstacles[kind] = "An earlier builder still exists."
+            else:  # its entry is about to be replaced
+                now = operation.context.wall_time()
+                operation.cluster = note_builder_stop(operation.cluster, kind, now, Certainty.POSSIBLE)
+
+    def _report(self, builder: Builder) -> None:
+        operation = self._operation
+        if builder.error:
+            retry = f"To try again: {CommandLine('setup', operation.cluster.name)}"
+            operation.warn(f"{describe_obstacle(builder.kind, builder.error)}\n{retry}")
+        elif is_ready(operation.cluster, operation.context, builder.kind):
+            builder.delete()
+            operation.note(f"The image for '{builder.kind}' workers is ready.")
+        else:
+            operation.note(
+                f"The cloud is finishing the image for '{builder.kind}' workers. Until it is ready, new "
+                "workers install their own software."
+            )
+
+    def _cancel(self) -> None:
+        for builder in self._builders:
+            builder.cancel()
+        for future in self._futures:
+            future.exception()
+        self._record()
+
+    def _record(self) -> None:
+        """Store what has become of the builders."""
+        operation, builders = self._operation, self._builders
+        self._builders, self._futures = [], []
+        if not builders:
+            return
+        for builder in builders:
+            cluster = operation.cluster
+            build = cluster.image_builds[builder.kind]
+            build = replace(build, since=builder.launched, captured=builder.captured)
+            operation.cluster = cluster.with_build(builder.kind, build)
+            if builder.deleted:
+                end = builder.deleted if builder.instance_id else builder.launched
+                operation.cluster = note_builder_stop(operation.cluster, builder.kind, end)
+            elif not builder.is_handed_over:
+                operation.warn(
+                    f"Could not delete the image builder of '{builder.kind}' nodes. "
+                    f"To try again: {CommandLine('setup', cluster.name)}"
+                )
+            elif not bills_stopped(operation.context.provider):
+                operation.cluster = note_builder_stop(operation.cluster, builder.kind, builder.captured)
+        operation.save()
+        relax_budget(operation)
+
+    def _announce(self, hardware: Mapping[str, Mapping[str, Json]]) -> None:
+        """Give the schedulers the hardware of the kinds on which no worker has measured it."""
+        operation, context = self._operation, self._operation.context
+        known = {node.kind for node in operation.cluster.nodes if node.state in SET_UP}
+        if hardware.keys() <= known or not isinstance(setup := context.setup, HardwareAnnouncer):
+            return
+
+        def tell(event: Event) -> None:
+            if isinstance(event, Warned):
+                operation.tell(event)
+
+        try:
+            job = make_setup_job(operation.cluster, context)
+            kinds = {
+                kind: {**size, "measured": hardware.get(kind, {})} for kind, size in job.kind_vars.items()
+            }
+            volumes = attach_volumes(operation, find_server(operation.cluster, context))
+            result = setup.announce_hardware(replace(job, kind_vars=kinds, volumes=volumes), tell)
+            problem = (
+                "; ".join(f"{name}: {failure}" for name, failure in result.failures.items()) or result.error
+            )
+        except ElastiClusterError as error:
+            problem = error.message
+        if problem:
+            operation.warn(
+                f"Could not describe the workers' hardware to the scheduler: {problem}\n"
+                f"To check the cluster: {CommandLine('setup', operation.cluster.name)}"
+            )
+
+    def _delete_outdated(self, failed: Collection[str]) -> None:
+        """Keep the complete images of the kinds that got no new one, since they may lack only a package."""
+        operation = self._operation
+        ids = [image.id for image in self._plan.outdated if not (image.key and image.tags.kind in failed)]
+        errors = operation.context.provider.remove_images(ids) if ids else {}
+        for image in ids:
+            if image in errors:
+                operation.note(
+                    f"The outdated worker image {image} is kept until the next `setup` or `stop`. "
+                    f"{errors[image].message}"
+                )
+            else:
+                operation.note(f"Deleted the outdated worker image {image}.")
