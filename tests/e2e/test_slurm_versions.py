@@ -189,3 +189,44 @@ def test_usage_lists_both_runs_of_the_jobs_of_a_lost_worker(cluster, engine):
         assert first["started"] == first_start
         assert first["elapsed"] == first["ended"] - first_start > 0
         assert second["started"] >= first["ended"]
+
+
+def test_workers_follow_a_users_limits_as_they_are_set_raised_and_removed(cluster):
+    def set_up(*settings):
+        cluster.run("config", "set", "test", *settings)
+        cluster.run("setup", "test")
+
+    def run_as_ada(command, expect=0):
+        return cluster.ssh(f"cd /; sudo -u ada {command} 2>&1", expect=expect)
+
+    def check_size(workers, tasks):
+        def check():
+            cluster.run("autoscale", "test", "--once")
+            assert len(run_as_ada("squeue --me --noheader --states=running").splitlines()) == tasks
+
+        cluster.retry(check)
+        cluster.run("autoscale", "test", "--once")
+        assert len(cluster.list_instances()) == workers
+
+    limits, processes = "global_var_slurm_user_limits", "global_var_common_user_processes"
+    users = "global_var_common_users={ada: 2001}"
+    set_up(users, f"{limits}={{cpu: {CPUS}, time: 2h}}", f"{processes}=200", "compute_nodes_max=4")
+    assert run_as_ada("srun bash -c 'ulimit -Hu'").split() == ["200"]
+    assert cluster.ssh("srun bash -c 'ulimit -Hu'").split() != ["200"]
+    assert "QOSMaxWall" in run_as_ada("sbatch --time=121 --wrap true", expect=1)
+    assert "Invalid qos" in run_as_ada("sbatch --qos=unlimited --wrap true", expect=1)
+
+    # The login user, who is exempt, takes the only worker. So Slurm sees nobody at a limit.
+    blocker = submit(cluster, "--exclusive --time=600 --wrap 'sleep infinity'")
+    cluster.retry(lambda: cluster.ssh(f"squeue --jobs={blocker} --states=running --noheader | grep ."))
+    run_as_ada(f"sbatch --array=1-{3 * CPUS} --output=/dev/null --wrap 'sleep infinity'")
+    check_size(workers=2, tasks=CPUS)
+    assert {*run_as_ada("squeue --me --noheader --format=%l").split()} == {"2:00:00"}
+
+    set_up(f"{limits}+=cpu: {2 * CPUS}")
+    check_size(workers=3, tasks=2 * CPUS)
+
+    set_up(f"{limits}={{}}", f"{processes}=none")
+    check_size(workers=4, tasks=3 * CPUS)
+    cluster.ssh("sudo scancel --user=ada")
+    assert run_as_ada("srun --quiet --time=121 --account=any bash -c 'ulimit -Hu'").split() != ["200"]

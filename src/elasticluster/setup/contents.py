@@ -22,8 +22,10 @@ _COMMON_FORMATS = {  # the `common` role is not a system, so it has no service.y
     "common_packages": "package_names",
     "common_roles": "scalars",
     "common_trusted_networks": "networks",
+    "common_user_disk": "disk_limit",
     "common_user_keys": "user_keys",
     "common_user_memory": "memory_limit",
+    "common_user_processes": "process_limit",
     "common_users": "user_ids",
 }
 

@@ -57,6 +57,16 @@ _FILES_BY_VARIABLE = {
     "common_epel_mirror": ("/etc/yum.repos.d/epel.repo",),
     "common_disable_selinux": ("/etc/selinux/config",),
 }
+_SLICES = "/etc/systemd/system/user-*.slice.d/elasticluster.conf"
+_LIMIT_FILES = {
+    "memory": (_SLICES,),
+    "process": (
+        _SLICES,
+        "/etc/systemd/system/jupyter-*.service.d/elasticluster.conf",
+        "/etc/security/limits.d/elasticluster.conf",
+    ),
+    "disk": (),  # stopping its service, which `_BASE` includes, removes the quotas
+}
 _LASTING_CHANGES = {
     "common_upgrade_packages": "packages: all upgraded",
     "common_reboot": "reboot: if a new kernel is installed",
@@ -135,15 +145,19 @@ def _describe_accounts(variables: Mapping[str, Json], former_users: Collection[s
         "sudo without a password": variables.get("common_admins", ()),
     }
     guests = count_guests(variables)
-    caps_memory = variables.get("common_user_memory") or ("default" if guests else "none")
     files = ["/etc/pam.d/su-l"] if users or former_users or guests else []  # edited when a user is locked
     if guests:
         lists["guest accounts, not removed afterwards"] = ["those in common_guests"]
         lists["home directory, made private"] = ["the login user's"]
         lists["directory for the guests, not removed afterwards"] = ["/home/class-files"]
-    if caps_memory != "none":
-        files.append("/etc/systemd/system/user-*.slice.d/elasticluster.conf")
-        lists["memory limit"] = ["all users except root and the login user"]
+    limits = {
+        "memory": variables.get("common_user_memory") or ("default" if guests else "none"),
+        "process": variables.get("common_user_processes") or "none",
+        "disk": variables.get("common_user_disk") or "none",
+    }
+    for name in (name for name, limit in limits.items() if limit != "none"):
+        files += [path for path in _LIMIT_FILES[name] if path not in files]
+        lists[f"{name} limit"] = ["all users except root and the login user"]
     return Footprint(
         files=tuple(files),
         users={name: uid for name, uid in users.items() if uid is not None},

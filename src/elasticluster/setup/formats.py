@@ -23,6 +23,7 @@ _JINJA_RE = re.compile(r"\{[{%#]")
 _BAD_CHECKSUM_RE = re.compile(r"https?://[^#]*#(?!(sha256=[0-9a-fA-F]{64}|sha512=[0-9a-fA-F]{128})$)")
 _MAX_UID = 2**32 - 2
 _MIN_USER_MB = 256
+_MIN_USER_PROCESSES = 100
 
 
 def is_template(value: Json) -> bool:
@@ -179,6 +180,15 @@ def _validate_memory(limit: Json) -> None:
         _expect(megabytes >= _MIN_USER_MB, f"at least {_MIN_USER_MB}M, which a notebook needs to start")
 
 
+def _validate_processes(limit: Json) -> None:
+    match = re.fullmatch(r"([1-9][0-9]{0,5})|none|", str(limit))
+    _expect(match, "a number of processes such as 1000, or none")
+    if match and match[1]:
+        _expect(
+            int(match[1]) >= _MIN_USER_PROCESSES, f"at least {_MIN_USER_PROCESSES}, because threads count too"
+        )
+
+
 def _validate_scalar_or_list(value: Json) -> None:
     (_list_of(_SCALAR) if isinstance(value, list | tuple) else _optional(_SCALAR))(value)
 
@@ -206,6 +216,7 @@ _LIST_SETTINGS = _dict_of(_validate_scalar_or_list)
 FORMATS: Mapping[str, Validator] = {
     "absolute_paths": _list_of(_matching(r"/[^:\n]*", "an absolute directory path without a colon")),
     "certificate_file": _validate_certificate,
+    "disk_limit": _matching(r"[1-9][0-9]{0,5}(\.[0-9]+)?[MGT]|none|", "a size such as 500M or 5G, or none"),
     "fstab_lines": _list_of(_MOUNT),
     "groups": _dict_of(_validate_group, _GROUP),
     "list_setting_sections": _dict_of(_optional(_LIST_SETTINGS), _SCALAR),
@@ -219,6 +230,7 @@ FORMATS: Mapping[str, Validator] = {
     "package_names": _list_of(_validate_package_name),
     "package_sources": _list_of(_validate_package),
     "packages": _list_of(_PACKAGE),
+    "process_limit": _validate_processes,
     "r_libraries": _list_of(_matching(r"[A-Za-z][A-Za-z0-9.]*", "an R library name such as data.table")),
     "requirements": _list_of(_REQUIREMENT),
     "scalars": _list_of(_SCALAR),

@@ -5,6 +5,8 @@ common_guests: null
 common_guest_columns: {}
 common_user_keys: {}
 common_user_memory: ""
+common_user_processes: ""
+common_user_disk: ""
 common_groups: {}
 common_admins: []
 common_reserve_ids: null

@@ -112,7 +112,9 @@ banner=/etc/profile.d/zz-elasticluster-banner.sh registry=/var/lib/elasticluster
 if [ -d /etc/ssh/elasticluster ] && [ ! -e $banner ] && [ ! -e $registry ]; then : >$registry; fi
 [ -z "${11-}" ] || update_file $banner "$(printf %s "${11}")" || :
 accounts=false
-if [ -e $registry ]; then accounts=true; fi
+for file in $registry /etc/systemd/system/user-.slice.d/elasticluster.conf /etc/elasticluster/limit-disk.sh; do
+  if [ -e "$file" ]; then accounts=true; fi # there may be users to lock, or limits to remove
+done
 mounts=false
 if grep -qs ',comment=elasticluster ' /etc/fstab; then mounts=true; fi
 exports=false

@@ -40,6 +40,22 @@ argument_specs:
             Memory limit for each user's logins and notebooks together, such as C(2G), C(25%) or C(none). Root and the login user
             are exempt.
           - By default 25% on login and JupyterHub nodes that have guests, otherwise none.
+      common_user_processes:
+        type: str
+        default: ""
+        description:
+          - >-
+            How many processes and threads each user may have on a node, such as C(1000) or C(none). It applies to logins,
+            notebooks and Slurm jobs. Root and the login user are exempt.
+          - By default none.
+      common_user_disk:
+        type: str
+        default: ""
+        description:
+          - >-
+            Disk space for each user on the file system that holds C(/home), such as C(5G) or C(none). Root and the login user
+            are exempt.
+          - By default none.
       common_user_keys:
         type: dict
         default: {}

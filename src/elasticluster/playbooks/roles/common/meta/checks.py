@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - ElastiCluster loads this file by path
-"""Check the names of users and nodes in the role's variables before any instance is created."""
+"""Check the role's variables before any instance is created."""
 
 from __future__ import annotations
 
@@ -8,16 +8,13 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 _SUFFIX_RE = re.compile(r"-?\d+$")  # added to a guest's name if it is taken
+_OTHER_WORKERS = frozenset({"condor_worker", "gridengine_worker", "pbspro_worker"})
 
 
 def variable_warning(name: str, value: Any, cluster: Any) -> str:
-    """Return a warning if a variable names a user or node that the cluster lacks, or an empty string."""
-    if name == "common_user_keys":
-        return _check_users(value, cluster)
-    if name == "common_home_clients":
-        unknown = [f"'{node}'" for node in _list_literals(value) if not cluster.find_kind(node)]
-        advice = "list node names such as compute001, not kinds or groups"
-        return f"this cluster has no node {' or '.join(unknown)}; {advice}" if unknown else ""
+    """Return a warning if a variable names an unknown user or node, or has no effect."""
+    if name in _WARNINGS:
+        return _WARNINGS[name](value, cluster)
     if not cluster.variables[cluster.kind].get("common_guests"):
         return ""  # without guests, an unknown administrator or member is an error
     if name == "common_admins":
@@ -45,6 +42,26 @@ def _check_users(names: Iterable[str], cluster: Any) -> str:
     return f"this cluster has no user {' or '.join(map(repr, unknown))}; {advice}"
 
 
+def _check_nodes(names: Iterable[str], cluster: Any) -> str:
+    unknown = [f"'{node}'" for node in _list_literals(names) if not cluster.find_kind(node)]
+    advice = "list node names such as compute001, not kinds or groups"
+    return f"this cluster has no node {' or '.join(unknown)}; {advice}" if unknown else ""
+
+
+def _check_schedulers(limit: Any, cluster: Any) -> str:
+    groups = sorted(_OTHER_WORKERS.intersection(cluster.groups[cluster.kind]))
+    if not groups or limit in ("", "none"):
+        return ""
+    return f"has no effect on the jobs of group '{groups[0]}', because only Slurm applies it"
+
+
 def _list_literals(names: Any) -> list[str]:
     """Return the names that are not Jinja expressions."""
     return [] if isinstance(names, str) else [str(name) for name in names or () if "{" not in str(name)]
+
+
+_WARNINGS = {
+    "common_home_clients": _check_nodes,
+    "common_user_keys": _check_users,
+    "common_user_processes": _check_schedulers,
+}

@@ -78,6 +78,6 @@
     json: true
   when: common_creates_homes and common_is_new and common_assigned.guests.current | default({}) | length > 0
 
-- name: Limit the users' memory
-  ansible.builtin.include_tasks: user-memory.yml
+- name: Limit the users' memory, processes and disk space
+  ansible.builtin.include_tasks: user-limits.yml
   when: common_is_new

@@ -8,6 +8,7 @@ common_software_by_family:
     makers_key: /usr/share/keyrings/{{ common_makers }}.asc
     makers_repository: /etc/apt/sources.list.d/{{ common_makers }}.sources
     java: "{{ common_java_by_release[common_system.name] | default('openjdk-21') }}-jre-headless"
+    pam_systemd: libpam-systemd
     ps: procps
     ip: iproute2
     xz: xz-utils
@@ -18,6 +19,7 @@ common_software_by_family:
     makers_key: /etc/pki/rpm-gpg/{{ common_makers }}.asc
     makers_repository: /etc/yum.repos.d/{{ common_makers }}.repo
     java: java-21-openjdk-headless
+    pam_systemd: systemd-pam
     ps: procps-ng
     ip: iproute
     xz: xz
@@ -110,7 +112,7 @@ common_is_resolver: "{{ inventory_hostname == elasticluster.name_server }}"
 common_former_users: "{{ elasticluster.former_users | default({}) }}"
 # A node that has had accounts may have some to lock, even if the template now lists none.
 common_has_accounts: >-
-  {{ [common_users, common_guests is not none, common_groups, common_admins, common_user_memory,
+  {{ [common_users, common_guests is not none, common_groups, common_admins, common_user_memory, common_user_processes, common_user_disk,
       common_is_new and (common_former_users or common_system.accounts | default(false))] is any }}
 common_absent_nodes: >- # reported by one node
   {{ elasticluster.members.values() | flatten | difference(ansible_play_hosts + elasticluster_pending | default({}) | list) | sort
@@ -118,6 +120,8 @@ common_absent_nodes: >- # reported by one node
 common_memory_limit: >-
   {{ common_user_memory or ("25%" if common_guests and ("jupyterhub" in group_names
      or elasticluster.nodes[inventory_hostname].kind == elasticluster.login_kind | default("")) else "none") }}
+common_disk_limit: "{{ common_user_disk or 'none' }}"
+common_wants_quotas: "{{ common_disk_limit != 'none' and common_creates_homes and not common_system.container }}"
 common_creates_homes: "{{ common_shared_home == 'none' or inventory_hostname == common_volume_server }}"
 common_shared_files: # where files can outlive their owners' accounts, besides /home
   volumes: "{{ elasticluster.volume_paths | default([]) }}"

@@ -11,6 +11,7 @@ slurm_munge_key: "{{ elasticluster_secrets.munge_key }}"
 slurm_accounting: true
 slurm_account: users
 slurm_users: "{{ common_users | default({}) | list }}"
+slurm_user_limits: {}
 slurm_dbd_conf: {}
 slurm_mpi: true
 slurm_mpi_compiler: false

@@ -5,6 +5,9 @@
 #   register FILE NAME CLUSTER ACCOUNT USER...
 #       Register the cluster, account and users, then copy slurmdbd's cluster ID into the state file FILE.
 #       slurmctld exits if the IDs differ, as they can after enabling accounting or switching databases.
+#   limit CLUSTER LOGIN [CPUS GPUS MINUTES]
+#       Set the limits of the default QOS, where -1 means none, and give root and LOGIN a QOS without limits.
+#       Without numbers, undo this if it has been done.
 # The last line of output is "changed" if anything changed.
 set -eu
 
@@ -52,9 +55,41 @@ sync_cluster_id() {
   echo changed
 }
 
+limit() {
+  cluster=$1 users=root,$2 exempt=unlimited
+  shift 2
+  before=$(show_limits)
+  if [ $# != 0 ]; then
+    printf '%s\n' "$before" | grep -q "^$exempt|" || sacctmgr --immediate --quiet add qos $exempt
+    modify user where cluster="$cluster" name="$users" set "qos+=$exempt"
+    modify user where cluster="$cluster" name="$users" set defaultqos=$exempt
+    # Without the flag, a job that exceeds a limit on its own would wait forever.
+    modify qos normal set flags+=DenyOnLimit maxtresperuser="cpu=$1,gres/gpu=$2" maxwall="$3"
+  elif printf '%s\n' "$before" | grep -qx "root|$exempt"; then # otherwise, any limits are an administrator's
+    modify qos normal set flags-=DenyOnLimit maxtresperuser=cpu=-1,gres/gpu=-1 maxwall=-1
+    modify user where cluster="$cluster" name="$users" set defaultqos=normal # their jobs keep the other QOS
+  else
+    return 0
+  fi
+  [ "$(show_limits)" = "$before" ] || echo changed
+}
+
+show_limits() {
+  sacctmgr --noheader --parsable2 list qos format=name,maxtresperuser,maxwall
+  sacctmgr --noheader --parsable2 list associations cluster="$cluster" users="$users" format=user,defaultqos
+}
+
+modify() { # sacctmgr fails if there is nothing to change
+  reply=$(sacctmgr --immediate modify "$@" 2>&1) || case $reply in
+    *"Nothing modified"*) ;;
+    *) printf '%s\n' "$reply" >&2 && return 1 ;;
+  esac
+}
+
 verb=$1
 shift
 case $verb in
   database) create_database "$@" ;;
   register) register "$@" ;;
+  limit) limit "$@" ;;
 esac

@@ -18,6 +18,7 @@ from typing import Any
 
 from elasticluster.playbooks.nodelib import report
 from elasticluster.playbooks.roles.slurm.files.dispatch import observe_lost_jobs, requeue_lost_jobs
+from elasticluster.playbooks.roles.slurm.files.limits import Allowances
 from elasticluster.playbooks.roles.slurm.files.query import (
     CHECK_JOB,
     ENDED,
@@ -50,6 +51,7 @@ NEEDS_NODES = (
 JOB_FIELDS = (
     *("ArrayJobID", "ArrayTaskID", "JobID", "Reason", "Dependency", "EligibleTime", "EndTime", "NodeList"),
     *("NumNodes", "NumCPUs", "MinCpus", "MinMemory", "Partition", "ReqNodes", "Reservation", "Threads"),
+    *("QOS", "UserID"),
     *("NTPerCore", "NumTasks", "tres-alloc", "tres-per-node", "tres-per-job", "tres-per-task", "Feature"),
 )
 
@@ -248,6 +250,9 @@ def report_demand() -> None:
     variants = {
         (get_kind(n), n.get("Partitions", ""), n["AvailableFeatures"], n["Gres"]) for n in nodes.values()
     }
+    placeholders_last = sorted(nodes.values(), key=lambda node: "FUTURE" in node["State"])
+    sizes = {get_kind(node): get_size(node) for node in placeholders_last if get_kind(node)}
+    allowances = Allowances(sizes)
     started = Counter(job["ArrayJobID"] for job in jobs if is_active(job))
     groups: dict[str, dict[str, Any]] = {}
     for job in (job for job in jobs if job["State"] == "PENDING"):
@@ -256,17 +261,18 @@ def report_demand() -> None:
         total = count_tasks(indexes)
         allowed = max(0, int(limit) - started[job_id]) if limit else total
         eligible = 0 if obstacle else min(total, allowed)
-        started[job_id] += eligible
-        ignored = {"reason": obstacle or "JobArrayTaskLimit"}
+        shape = get_shape(job, variants) if eligible else {}
+        admitted, user_limit = allowances.admit(job, shape, eligible) if eligible else (0, "")
+        started[job_id] += admitted
         for count, fields in (
-            (eligible, get_shape(job, variants) if eligible else {}),
-            (total - eligible, ignored),
+            (admitted, shape),
+            (eligible - admitted, {"reason": user_limit}),
+            (total - eligible, {"reason": obstacle or "JobArrayTaskLimit"}),
         ):
             if count:
                 groups.setdefault(repr(fields), {"id": job_id, "count": 0, **fields})["count"] += count
-    placeholders_last = sorted(nodes.values(), key=lambda node: "FUTURE" in node["State"])
     report(
-        kinds={get_kind(node): get_size(node) for node in placeholders_last if get_kind(node)},
+        kinds=sizes,
         nodes=describe_nodes(nodes, jobs),
         jobs=[group for group in groups.values() if "reason" not in group],
         ignored=[group for group in groups.values() if "reason" in group],

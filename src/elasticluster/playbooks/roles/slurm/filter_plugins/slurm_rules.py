@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -12,6 +13,7 @@ Facts = Mapping[str, Any]
 _RELEASES = [(20, 11), (21, 8), (22, 5), (23, 2), (23, 11)]
 _RELEASES += [(year, month) for year in range(24, 40) for month in (5, 11)]
 _MIN_VERSION = (21, 8)
+_MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
 _SETTINGS = {
     "cgroup": {"ProctrackType": "proctrack/cgroup", "TaskPlugin": "task/cgroup,task/affinity"},
     "polling": {
@@ -101,9 +103,24 @@ def _format_version(version: Sequence[int]) -> str:
     return "{}.{:02}".format(*version)
 
 
+def limit_arguments(limits: Mapping[str, Any]) -> list[int]:
+    """Return the CPUs, GPUs and minutes in ``slurm_user_limits`` for sacctmgr, or nothing without limits.
+
+    >>> limit_arguments({"cpu": 4, "time": "1h30m"})
+    [4, -1, 90]
+    """
+    parts = re.findall(r"(\d+)([dhm])", str(limits.get("time", "")))
+    minutes = sum(int(number) * _MINUTES[unit] for number, unit in parts)
+    return [int(limits.get("cpu", -1)), int(limits.get("gpu", -1)), minutes or -1] if limits else []
+
+
 class FilterModule:
     """Ansible filter plugin entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"slurm_rules": rules, "slurm_version_problem": version_problem}
+        return {
+            "slurm_limit_arguments": limit_arguments,
+            "slurm_rules": rules,
+            "slurm_version_problem": version_problem,
+        }

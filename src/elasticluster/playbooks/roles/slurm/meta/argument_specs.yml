@@ -84,6 +84,14 @@ argument_specs:
           - Users to add to the account in addition to the login user. This never removes users and does not create Unix
             accounts.
           - By default the users in O(common_users).
+      slurm_user_limits:
+        type: dict
+        default: {}
+        description:
+          - >-
+            Limits for each user, such as C({cpu: 8, gpu: 1, time: 4h}): the CPUs and GPUs of all running jobs together, and
+            the run time of one job. Root and the login user are exempt. With limits, Slurm rejects unknown users, accounts
+            and QOS names.
       slurm_dbd_conf:
         type: dict
         default: {}

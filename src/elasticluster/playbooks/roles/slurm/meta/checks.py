@@ -14,6 +14,11 @@ _RANGES = r"\[[0-9]+(?:-[0-9]+)?(?:,[0-9]+(?:-[0-9]+)?)*\]"
 _NODES_RE = re.compile(rf"[A-Za-z0-9_.-]+(?:{_RANGES}|[A-Za-z0-9_.-])*")
 _SEPARATOR_RE = re.compile(r",(?![^\[]*\])")  # but not within brackets
 _RANGE_RE = re.compile(r"([0-9]+)-([0-9]+)")
+_USER_LIMITS = {
+    "cpu": (r"[1-9][0-9]{0,8}", "a positive integer"),
+    "gpu": (r"[0-9]{1,9}", "an integer"),
+    "time": (r"(?=.*[1-9])([0-9]{1,3}d)?([0-9]{1,4}h)?([0-9]{1,5}m)?", "a duration such as 30m, 4h or 2d"),
+}
 _LARGEST_RANGE = 10_000  # the role expands each range into individual names
 
 _PLUGINS: Mapping[str, tuple[str, ...]] = {
@@ -83,6 +88,24 @@ def _list_conf_warnings(options: Mapping[str, Any], cluster: Any) -> Iterator[st
     unused = [option for option in options if option.lower() not in _WORKER_SETTINGS]
     if unused and {"slurm_master", "slurm_submit"}.isdisjoint(cluster.groups[cluster.kind]):
         yield f"{unused[0]} has no effect: workers use the controller's slurm.conf; set global_var_slurm_conf"
+    settings = {option.lower(): value for option, value in options.items()}
+    workers = (cluster.variables[kind] for kind in _list_worker_kinds(cluster))
+    limits_processes = any(
+        variables.get("common_user_processes", "") not in ("", "none") for variables in workers
+    )
+    if "taskprolog" in settings and limits_processes:
+        yield (
+            "TaskProlog replaces the script that applies common_user_processes to jobs; "
+            "end yours with `exec /usr/local/libexec/slurm-task-prolog`"
+        )
+
+
+def _list_limit_warnings(limits: Mapping[str, Any], cluster: Any) -> Iterator[str]:
+    for option, value in cluster.variables[cluster.kind].get("slurm_conf", {}).items() if limits else ():
+        if option.lower() == "accountingstorageenforce" and not re.search(
+            r"(?i)limits|safe|all|\{", str(value)
+        ):
+            yield f"has no effect: {option} in slurm_conf lacks 'limits'; add it, or remove the option"
 
 
 def _list_driver_warnings(is_on: bool, cluster: Any) -> Iterator[str]:  # noqa: FBT001 - the variable's value
@@ -182,11 +205,22 @@ def _check_database(settings: Any) -> str:
     return ""
 
 
+def _check_user_limits(limits: Any) -> str:
+    for name, value in limits.items():
+        if name not in _USER_LIMITS:
+            return f"unknown limit '{name}'; expected one of {', '.join(_USER_LIMITS)}"
+        pattern, expected = _USER_LIMITS[name]
+        if "{" not in str(value) and not re.fullmatch(pattern, str(value)):
+            return f"entry '{name}': expected {expected}; for no limit, remove the entry"
+    return ""
+
+
 _CHECKS: Mapping[str, Callable[[Any], str]] = {
     "slurm_partition": _check_partition_name,
     "slurm_selecttypeparameters": _check_select_parameters,
     "slurm_partitions": _check_partitions,
     "slurm_dbd_conf": _check_database,
+    "slurm_user_limits": _check_user_limits,
 }
 
 _WARNINGS: Mapping[str, Callable[[Any, Any], Iterator[str]]] = {
@@ -194,6 +228,7 @@ _WARNINGS: Mapping[str, Callable[[Any, Any], Iterator[str]]] = {
     "slurm_drivers": _list_driver_warnings,
     "slurm_master": _list_node_warnings,
     "slurm_partitions": _list_partition_warnings,
+    "slurm_user_limits": _list_limit_warnings,
     "slurm_users": _list_user_warnings,
     "slurm_workers": _list_node_warnings,
 }

@@ -48,6 +48,7 @@ footprint:
     - /usr/local/lib/slurm-pbs
     - /usr/local/libexec/pbs-job
     - /usr/local/libexec/slurm-mail
+    - /usr/local/libexec/slurm-task-prolog
     - /usr/local/bin/pbsnodes
     - /usr/local/bin/qalter
     - /usr/local/bin/qdel

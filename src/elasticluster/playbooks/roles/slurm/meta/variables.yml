@@ -8,6 +8,7 @@ slurm_threads_per_core: *workers
 
 slurm_account: &accounting {groups: [slurm_master], requires: [slurm_accounting]}
 slurm_dbd_conf: *accounting
+slurm_user_limits: *accounting
 slurm_users: *accounting
 
 # Workers get their configuration files from the controller.

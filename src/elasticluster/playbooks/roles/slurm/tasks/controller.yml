@@ -50,6 +50,18 @@
     log: /var/log/slurm/slurmctld.log
   when: slurm_applied is changed
 
+- name: Set or remove the limits per user # slurmdbd knows about GPUs only once slurmctld has started
+  elasticluster_script:
+    name: accounting.sh
+    args:
+      - limit
+      - "{{ slurm_name }}"
+      - "{{ elasticluster.nodes[slurm_master].image_user }}"
+      - "{{ slurm_user_limits | slurm_limit_arguments }}"
+  when: slurm_accounting | bool
+  register: slurm_limited
+  changed_when: "'changed' in slurm_limited.stdout_lines"
+
 - name: Add and withdraw elastic workers after a restart # since 25.05, their saved states override slurm.conf
   elasticluster_script:
     name: elastic.py

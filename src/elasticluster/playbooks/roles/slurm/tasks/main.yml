@@ -62,6 +62,11 @@
   ansible.builtin.include_tasks: pbs.yml
   when: "'slurm_pbs' in group_names and not slurm_is_current"
 
+- name: Install the task prolog before slurm.conf names it # a running worker may be from an earlier release
+  elasticluster_files:
+    files: ["{{ slurm_task_prolog_file }}"]
+  when: slurm_is_worker and common_user_processes | default("") != "" and not elasticluster_joining | default([])
+
 - name: Set up the controller and submit hosts
   ansible.builtin.include_tasks: frontend.yml
   when: (slurm_is_controller or slurm_is_submit_host or not slurm_is_worker) and not slurm_is_current
@@ -74,11 +79,12 @@
 - name: Start slurmd
   elasticluster_steps:
     steps:
-      - name: Install the MUNGE key, seff and the slurmd systemd override
+      - name: Install the MUNGE key, seff, the task prolog and the slurmd systemd override
         elasticluster_files:
           files:
             - "{{ slurm_munge_file }}"
             - "{{ slurm_seff_file }}"
+            - "{{ slurm_task_prolog_file }}"
             - path: /etc/systemd/system/slurmd.service.d/elasticluster.conf
               content: "{{ lookup('ansible.builtin.template', 'slurmd.service.j2') }}"
         when: not slurm_is_current

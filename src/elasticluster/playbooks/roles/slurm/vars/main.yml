@@ -25,6 +25,10 @@ slurm_by_family:
     database_conf: /etc/my.cnf.d/slurmdbd.cnf
 slurm_uid: 64030 # matches the Debian package
 slurm_munge_file: {path: /etc/munge/munge.key, content: "{{ slurm_munge_key }}", owner: munge, group: munge, mode: "0400"}
+slurm_task_prolog_file:
+  path: /usr/local/libexec/slurm-task-prolog
+  content: "{{ lookup('ansible.builtin.template', 'task-prolog.sh.j2') }}"
+  mode: "0755"
 slurm_seff_file: {path: /usr/local/bin/seff, content: "{{ lookup('ansible.builtin.file', 'seff.py') }}", mode: "0755"}
 
 slurm_is_controller: "{{ 'slurm_master' in group_names }}"
@@ -62,6 +66,10 @@ slurm_driver_kind: >-
 slurm_all_partitions: >-
   {{ slurm_partitions | slurm_partition_table(slurm_partition, slurm_kinds, slurm_workers, hostvars, slurm_elastic)
      | slurm_with_drivers(slurm_worker_table[slurm_master] if slurm_driver_kind else none, slurm_kinds) }}
+
+slurm_limits_processes: >- # on any worker, including future ones
+  {{ (slurm_workers | map("extract", hostvars) | list + slurm_elastic | map(attribute="vars") | list)
+     | map(attribute="common_user_processes", default="") | reject("in", ["", "none"]) | length > 0 }}
 
 # The worker kinds that autoscale.
 slurm_elastic: "{{ (elasticluster.elastic | default({})).values() | selectattr('groups', 'contains', 'slurm_worker') | list }}"
