@@ -134,7 +134,12 @@ def reboot(cluster: ClusterUnderTest) -> None:
 def delete_files_at_limit(cluster: ClusterUnderTest) -> None:
     assert "Disk quota exceeded" in run_as(cluster, "ada", FILL.replace("big", "more"))
     assert measure_file(cluster, "/home/ada/more") < 10  # `big` still counts
-    assert run_as(cluster, "ada", "rm big more && head -c 15M /dev/zero >big && echo written") == "written"
+    assert run_as(cluster, "ada", "rm big more") == ""
+
+    def check_space_is_free() -> None:  # the worker may still have the deleted file open
+        assert run_as(cluster, "ada", "head -c 15M /dev/zero >big && echo written") == "written"
+
+    cluster.retry(check_space_is_free)
     cluster.retry(lambda: check_bob_can_work(cluster))
 
 

@@ -3,19 +3,21 @@
 #   setup SIZE|none LOGIN
 #       Apply a size such as 5G, now and at every boot. The user LOGIN is exempt, like root.
 #       Prints "changed" if anything changed, or the reason why the limit cannot work.
-#   on SIZE LOGIN, off
-#       Start and stop elasticluster-quota.service.
+#   on SIZE LOGIN, watch, off
+#       Start, run and stop elasticluster-quota.service.
 #
 # The quotas need neither an fstab option nor ext4's quota feature, either of which can prevent a mount.
 # Their file is rebuilt whenever they are turned on, because other clusters may have used the volume meanwhile.
 set -eu
-unit=elasticluster-quota.service file=elasticluster.quota
+unit=elasticluster-quota.service file=elasticluster.quota settings=/run/elasticluster-quota
+headroom_kb=8192
 bytes_per_file=16384 # the default of mke2fs, so that inodes are shared like space
 
 describe_home() { findmnt --noheadings --output "$1" --target /home | tail -n 1; }
 list_our_mounts() { findmnt --noheadings --list --output TARGET --options "usrjquota=$file" || :; }
 is_on() { quotaon --print-state --user "$1" 2>/dev/null | grep -q ' is on'; }
-show_limits() { repquota --user --no-names --output=csv "$(describe_home TARGET)" 2>/dev/null | cut -d, -f1,6,10 | grep -v ',0,0$' | sort; }
+report() { repquota --user --no-names --output=csv "$1" 2>/dev/null; } # "#UID", with its space in the fourth column
+show_limits() { report "$(describe_home TARGET)" | cut -d, -f1,6,10 | grep -v ',0,0$' | sort; }
 
 print_obstacle() {
   point=$(describe_home TARGET) type=$(describe_home FSTYPE)
@@ -47,8 +49,27 @@ turn_on() {
     quotacheck --user --create-files --no-remount --format=vfsv1 "$point"
     quotaon --user --format=vfsv1 "$point"
   fi
-  getent passwd | awk -F: -v login="$login" -v space="$kilobytes" -v files=$((kilobytes * 1024 / bytes_per_file)) \
-    '$3 >= 1000 && $3 != login && $6 ~ "^/home/" { print $3, 0, space, 0, files }' | setquota --user --batch "$point"
+  echo "$kilobytes $login" >$settings
+  set_limits
+}
+
+# An NFS client that reaches the limit in a large write may retry it forever (seen with Linux 6.12). It keeps the file open
+# meanwhile, so deleting the file frees nothing. A user who is at the limit although their home has shrunk therefore gets
+# enough headroom for that write, until the space is free.
+set_limits() {
+  read -r kilobytes login <$settings
+  point=$(describe_home TARGET)
+  full=$(report "$point" | awk -F, -v least=$((kilobytes - 1024)) '$4 + 0 >= least { printf "%s,", $1 }')
+  getent passwd | awk -F: -v login="$login" '$3 >= 1000 && $3 != login && $6 ~ "^/home/" { print $3, $6 }' |
+    while read -r uid home; do
+      space=$kilobytes
+      case $full in *"#$uid,"*)
+        visible=$(du -skx "$home" 2>/dev/null | cut -f1)
+        [ "${visible:-0}" -ge $((kilobytes - 2048)) ] || space=$((kilobytes + headroom_kb))
+        ;;
+      esac
+      echo "$uid 0 $space 0 $((kilobytes * 1024 / bytes_per_file))"
+    done | setquota --user --batch "$point"
 }
 
 turn_off() {
@@ -107,5 +128,6 @@ shift
 case $verb in
   setup) set_up "$@" ;;
   on) run_locked turn_on "$@" ;;
+  watch) while sleep 30; do run_locked set_limits || :; done ;;
   off) run_locked turn_off ;;
 esac

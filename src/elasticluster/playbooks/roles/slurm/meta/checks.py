@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
@@ -135,8 +136,6 @@ def _list_partition_warnings(partitions: Mapping[str, Any], cluster: Any) -> Ite
 
 def _list_user_warnings(names: Collection[str], cluster: Any) -> Iterator[str]:
     """Report only likely typos, because the accounts may be created by other means."""
-    import difflib
-
     for name in map(str, names):
         matches = difflib.get_close_matches(name, cluster.users or (), n=1, cutoff=0.8)
         if matches and matches[0].rstrip("0123456789") != name.rstrip("0123456789"):
