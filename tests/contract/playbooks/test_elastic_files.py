@@ -13,6 +13,7 @@ pytestmark = pytest.mark.integration
 
 TEMPLATES = {
     "slurm.conf": "slurm",
+    "task-prolog.sh": "slurm",
     "cluster.json": "gridengine",
     "sge_request": "gridengine",
     "pool.conf": "htcondor",
@@ -26,7 +27,13 @@ KIND = {
     "cpus": 8,
     "memory_mb": 4000,
     "gpus": 1,
-    "vars": {"slurm_features": ["new"], "gridengine_cpus": 6, "htcondor_cpus": 7, "htcondor_memory_mb": 3500},
+    "vars": {
+        "common_user_processes": "500",
+        "slurm_features": ["new"],
+        "gridengine_cpus": 6,
+        "htcondor_cpus": 7,
+        "htcondor_memory_mb": 3500,
+    },
 }
 
 
@@ -61,6 +68,11 @@ def test_elastic_workers_are_updated_after_a_restart_if_slurm_keeps_their_saved_
     ]
     result = play(tmp_path, {"block": checks, "run_once": True})
     assert result.returncode == 0, result.stdout + result.stderr
+
+
+def test_process_limit_of_a_kind_without_workers_enables_the_task_prolog(files: dict[str, str]) -> None:
+    assert "TaskProlog=/usr/local/libexec/slurm-task-prolog\n" in files["slurm.conf"]
+    assert "prlimit" not in files["task-prolog.sh"]  # this node has no limit
 
 
 def test_slurm_conf_lists_unlaunched_workers_as_future_nodes(files: dict[str, str]) -> None:
