@@ -12,7 +12,7 @@ from tests.simulation.world import create_world
 from tests.support.local_runner import LocalRunner, locate_local_agent
 
 import elasticluster
-from elasticluster import ClusterKeptWarning
+from elasticluster import ClusterKeptWarning, Run
 from elasticluster._node import unsaved
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.remote import Remote
@@ -138,6 +138,13 @@ def test_cluster_is_not_paused_after_a_failed_fetch_of_results_that_link_to_tmp(
     Path("job.sh").write_text("ln -s /tmp/on-a-worker out\n")
     assert world.run("run a job.sh").code == 255
     assert [(r.paused, r.limits.pause_when_idle) for r in world.records().values()] == [(False, None)]
+
+
+def test_with_block_does_not_pause_a_detached_run_whose_results_link_to_tmp(world, cluster):
+    Path("job.sh").write_text("ln -s /tmp/on-a-worker out\n")
+    with pytest.warns(ClusterKeptWarning, match="may link to files in /tmp"), cluster:
+        Run.create(cluster, "job.sh", results="out").submit()
+    assert [record.paused for record in world.records().values()] == [False]
 
 
 def test_download_of_a_link_to_a_workers_disk_keeps_the_cluster_of_a_with_block(world, worker, cluster):

@@ -28,7 +28,6 @@ class Block:
         resumed: whether it also found it paused.
         failed_downloads: the remote paths whose last download failed, by node name and path.
         missed_results: whether a run warned about follow-on jobs, whose results it may not have fetched.
-        runs_in_tmp: the runs that could not finish, and whose results may link to files in ``/tmp``.
         options: the ``-c`` and ``-s`` options with which commands find the cluster; None if unknown.
     """
 
@@ -37,7 +36,6 @@ class Block:
     resumed: bool = False
     failed_downloads: set[tuple[str, str]] = field(default_factory=set)
     missed_results: bool = False
-    runs_in_tmp: set[str] = field(default_factory=set)
     options: tuple[str, ...] | None = None
     _depth: int = 0
     _reports: Path | None = None

@@ -98,4 +98,11 @@ def _check(handle: Handle, block: Block) -> Losses:
     nodes = {node or handle.cluster.get_ssh_to_node().name: node for node, _ in local}
     hold_on_nodes(handle, {name: [path for n, path in local if n == node] for name, node in nodes.items()})
     losses = find_losses(handle, find_unfinished_jobs(handle), results=results, paths=paths)
-    return replace(losses, links_to_tmp=any(run.name in block.runs_in_tmp for run in handle.record.runs))
+    submitted = [run.name for run in handle.record.runs if run.phase in ("job", "clean")]
+    return replace(losses, links_to_tmp=any(_may_link_to_temporary_files(handle, name) for name in submitted))
+
+
+def _may_link_to_temporary_files(handle: Handle, run: str) -> bool:
+    from elasticluster.cluster._run.remote import Remote  # it imports the Cluster class
+
+    return not is_paused(handle.record) and Remote(handle.cluster, run).may_link_to_temporary_files()

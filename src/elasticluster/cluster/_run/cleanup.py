@@ -24,7 +24,6 @@ from elasticluster.cluster._run.replies import Cleaned
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import describe_fetch
 from elasticluster.engine.hosts.claims import format_stop_hint
-from elasticluster.engine.limits.results import list_volatile_directories
 from elasticluster.engine.scaling.service import is_managed
 from elasticluster.engine.storage.scratch import list_scratch_mounts
 from elasticluster.exceptions import ClusterError, ClusterNotFound, ElastiClusterError
@@ -108,22 +107,11 @@ class Cleanup:
                 ends = state.record.owns_cluster
                 jobs, directories = self._query_jobs(keep=True) if ends else (Jobs(), [])
                 losses = self._find_losses(jobs, "the run has not finished", ends=ends, paths=directories)
-                if self._may_link_to_temporary_files():
-                    losses = replace(losses, links_to_tmp=True)
-                    handle.block.runs_in_tmp.add(state.record.name)
+                losses = replace(losses, links_to_tmp=state.remote.may_link_to_temporary_files())
                 if lines := self._keep(losses) if ends else guard_against_limits(handle, losses):
                     state.warn(" ".join(lines))
         except ElastiClusterError as error:
             state.warn(f"Could not protect the results on the cluster: {error.message}")
-
-    def _may_link_to_temporary_files(self) -> bool:
-        record, provider = self._state.handle.record, self._state.handle.cloud_provider
-        volatile = {
-            path for node in record.nodes for path in list_volatile_directories(record, provider, node)
-        }
-        with contextlib.suppress(ElastiClusterError):
-            return bool(self._state.remote.request("links_into", {"directories": sorted(volatile)})["found"])
-        return True
 
     def _delete_directory(self) -> int:
         """Delete the job's directory if that is safe, and return the number of other jobs."""

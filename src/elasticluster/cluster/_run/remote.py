@@ -19,11 +19,13 @@ from elasticluster._util.replies import Line, ReplyError, decode_reply, flatten,
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._run.replies import REPLIES
 from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.limits.results import list_volatile_directories
 from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterError,
     ConfigurationError,
+    ElastiClusterError,
     ReadinessError,
     StateError,
 )
@@ -99,6 +101,16 @@ class Remote:
                     hint="Start a cluster whose `image_user` is another user with sudo, or log in and submit "
                     "the job directly.",
                 )
+
+    def may_link_to_temporary_files(self) -> bool:
+        """Return whether the run's results link to files that a pause would erase, or that is unknown."""
+        record, provider = self.cluster.record, self.cluster.cloud_provider
+        volatile = {
+            path for node in record.nodes for path in list_volatile_directories(record, provider, node)
+        }
+        with contextlib.suppress(ElastiClusterError):
+            return bool(self.request("links_into", {"directories": sorted(volatile)})["found"])
+        return True
 
     def call(self, verb: str, **args: Json) -> Json:
         return self.retry(lambda: self.request(verb, args))
