@@ -3,7 +3,6 @@
 import re
 import shlex
 import shutil
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from tests.support.e2e.alerts import ntfy_topic, read_topic, wait_for
@@ -68,13 +67,12 @@ def run(user, topic):
     return run_script
 
 
-def test_each_script_runs_or_names_the_setting_to_add(run, subtests):
-    with ThreadPoolExecutor(3) as pool:
-        outcomes = pool.map(lambda name: run(name, SCRIPTS[name].text), SCRIPTS)
-    for (name, script), done in zip(SCRIPTS.items(), outcomes, strict=True):
-        with subtests.test(name):
-            assert done.returncode == (255 if script.rejected else 0), done.stdout + done.stderr
-            assert script.expected in (done.stderr if script.rejected else done.stdout), done.stderr
+@pytest.mark.parametrize("name", SCRIPTS)
+def test_script_runs_or_names_the_setting_to_add(run, name):
+    script = SCRIPTS[name]
+    done = run(name, script.text)
+    assert done.returncode == (255 if script.rejected else 0), done.stdout + done.stderr
+    assert script.expected in (done.stderr if script.rejected else done.stdout), done.stdout + done.stderr
 
 
 def test_job_mail_arrives_at_notify_url(run, topic):

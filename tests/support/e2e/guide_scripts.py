@@ -60,7 +60,7 @@ _GREETING = 'echo "Job $SLURM_JOB_NAME ran as $USER"'
 
 SCRIPTS = {
     "python": Script(
-        f"--job-name=solve; {_ONE}; --cpus-per-task=1; --mem-per-cpu=4G; --time=00:01:00; {_MAIL}",
+        f"--job-name=solve; {_ONE}; --cpus-per-task=1; --mem-per-cpu=4G; --time=00:10:00; {_MAIL}",
         "module purge\nmodule load anaconda3/2026.7\npython -c 'print(6 * 7)'",
         "42",
     ),
@@ -70,17 +70,17 @@ SCRIPTS = {
         "task 2 of ",
     ),
     "eight-threads": Script(
-        f"{_ONE}; --cpus-per-task=8; --mem-per-cpu=4G; --time=00:00:10; --mail-type=all",
+        f"{_ONE}; --cpus-per-task=8; --mem-per-cpu=4G; --time=00:10:00; --mail-type=all",
         f"{_THREADS}module purge\nmodule load intel-oneapi/2024.2\n~/threads",
         "threads: 8",
     ),
     "process-pool": Script(
-        f"{_ONE}; --cpus-per-task=4; --mem-per-cpu=4G; --time=00:01:00; {_MAIL}",
+        f"{_ONE}; --cpus-per-task=4; --mem-per-cpu=4G; --time=00:10:00; {_MAIL}",
         "module purge\nmodule load anaconda3/2026.7\nsrun python squares.py",
         "squares: 14",
     ),
     "one-gpu": Script(
-        f"{_ONE}; --mem-per-cpu=4G; --gres=gpu:1; --time=00:01:00",
+        f"{_ONE}; --mem-per-cpu=4G; --gres=gpu:1; --time=00:10:00",
         "module purge\nmodule load cudatoolkit/12.3\nnvidia-smi",
         "config set lab compute.flavor=FLAVOR",
         rejected=True,
