@@ -186,6 +186,12 @@ def test_returning_student_keeps_the_account_after_a_small_change(assign, new):
     assert "earlier cluster: jd." in assign.output
 
 
+def test_returning_student_keeps_the_uid_but_not_a_name_that_a_colleague_has_taken(assign, monkeypatch):
+    before = assign([HEADER, "jd,Jon Doe,jd@a.example,"])
+    monkeypatch.setattr(guests, "list_users", lambda: {"jd": 1001})
+    assert assign([HEADER, "jd,Jon Doe,jd@a.example,"], cluster="second") == {"jd2": before["jd"]}
+
+
 def test_address_does_not_take_a_similar_name_from_an_earlier_class(assign):
     assign(["Maria"])
     assert [*assign(["maria@student.example"], cluster="second")] == ["maria2"]

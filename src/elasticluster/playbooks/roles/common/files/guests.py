@@ -250,20 +250,33 @@ class Allocator:
         return home.uid if is_guest or not (holder or name in self._local) else None
 
 
+def add_number(name: str, number: int) -> str:
+    return f"{name}-{number}" if name[-1].isdigit() else f"{name}{number}"
+
+
 def add(people: list[Entry], allocate: Callable[[str, Entry], int | None]) -> Iterator[tuple[str, Entry]]:
     """Yield an account for each person. The result does not depend on the roster's order."""
     people = sorted(people, key=lambda person: ("login" not in person, json.dumps(person, sort_keys=True)))
     for number in itertools.count(1):
         waiting = []
         for person in people:
-            separator = "-" if person["user"][-1].isdigit() else ""
-            name = f"{person['user']}{separator}{number}" if number > 1 else person["user"]
+            name = add_number(person["user"], number) if number > 1 else person["user"]
             if uid := allocate(name, person):
                 yield name, {**person, "uid": uid}
             else:
                 waiting.append(person)
         if not (people := waiting):
             return
+
+
+def rename_displaced(entries: dict[str, Entry], cluster: str, taken: Container[str]) -> None:
+    """Rename the guests of earlier clusters whose names other accounts have taken. They keep their UIDs."""
+    local = list_users()
+    for name, entry in [*entries.items()]:
+        if entry["cluster"] != cluster and local.get(name, entry["uid"]) != entry["uid"]:
+            names = (add_number(name, number) for number in itertools.count(2))
+            free = (new for new in names if new not in entries and new not in local and new not in taken)
+            entries[next(free)] = entries.pop(name)
 
 
 def check_others(entries: dict[str, Entry], others: dict[str, Any]) -> None:
@@ -346,6 +359,7 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
         entries, recovered = recover_entries(cluster, people, request, survey)
         warnings += recovered
     check_others(entries, request["users"])
+    rename_displaced(entries, cluster, {*survey.homes, *request["users"], *request["groups"], *list_groups()})
     matcher = Matcher(entries, cluster)
     known, new = matcher.match(people)
     allocator = Allocator(entries, new, request, survey)
