@@ -29,6 +29,7 @@ DOCUMENTED_SIGNATURES = {
     "Node.__init__": 14,
     "OpenStackCloudProvider.__init__": 8,
     "Run.create": 9,
+    "Run.rerun": 9,
     "start": 8,  # elasticluster.start()
 }
 

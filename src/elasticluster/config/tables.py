@@ -161,7 +161,7 @@ AUTOSCALER_KEYS = (
         "autoscaler_consent",
         "bool",
         help="whether you accept that the managed autoscaler's credential can also delete other clusters' "
-        "servers. OpenStack requires this",
+        "servers, on a cloud that cannot restrict it",
     ),
     BAKE_WORKERS,
 )

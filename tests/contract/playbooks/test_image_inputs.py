@@ -20,6 +20,9 @@ INSTALL_NOTHING = {
     "common_proxy_url",  # every setup rewrites it
     "common_reboot",  # only named in a message
     "common_upgrade_packages",  # likewise
+    "common_ssh_password_auth",  # its step is skipped in an image
+    "common_user_keys",  # likewise
+    "slurm_conf",  # only passed to the script that measures the hardware
     "slurm_master",  # the group of that name
 }
 CONDA_TASKS = {"conda_micromamba", "conda_mirror"}  # declared by the roles that include these tasks
