@@ -27,6 +27,8 @@ CELLS = {  # each with its expected output
     "!pip install --quiet cowsay toolz==1.0.0\nimport cowsay; print('got', cowsay.__name__)": "got cowsay",
     "!sbatch --wait --output=job.out --wrap 'python simulate.py' && cat job.out": "toolz 1.0.0 on compute001",
 }
+# When a container starts, Chromium aborts its requests, and JupyterLab covers the page with a dialog.
+DISMISS_DIALOGS = "setInterval(() => document.querySelector('.jp-Dialog .jp-mod-reject')?.click(), 500)"
 
 
 class Course:
@@ -128,6 +130,7 @@ def solve_assignment(course):
     with course.open_lab("Ada@example.org") as (window, url):
         window.go(f"{url}user/ada/lab/tree/week1/task.ipynb")
         window.wait_for_kernel()
+        window.run(DISMISS_DIALOGS)
         for text in CELLS.values():
             window.click("//*[@data-command='notebook:run-cell-and-select-next']")
             wait_for(lambda: shows(window, text), 900)  # noqa: B023 - used at once
