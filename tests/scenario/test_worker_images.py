@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from tests.simulation.faults import Fault
-from tests.simulation.memory_cloud import MemoryProvider, is_builder
+from tests.simulation.memory_cloud import MemoryImages, MemoryProvider, is_builder
 from tests.simulation.runs import Runs, Script
 from tests.simulation.shortcuts import apply_shortcuts
 from tests.simulation.site import RUNNING, STOPPED, Site, SiteProvider
@@ -15,7 +15,7 @@ from tests.support.fakes import FakeClock
 
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import service
-from elasticluster.exceptions import QuotaError
+from elasticluster.exceptions import CredentialsError, QuotaError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.state.store import DiskStore
@@ -213,6 +213,38 @@ def test_edit_replaces_the_image_but_not_while_a_worker_uses_it(lab):
     assert old not in lab.images
 
 
+def test_image_stays_in_use_when_a_newer_base_image_is_published(lab):
+    lab.ok("start a")
+    (image,) = lab.images
+    lab.patch.setattr(MemoryProvider, "image_base", lambda *_: "newer")
+    assert lab.add_worker() == image
+    lab.ok("setup a")
+    assert lab.images == [image]
+
+
+def test_new_flavor_gets_a_new_image_because_its_architecture_may_differ(lab):
+    lab.ok("start a")
+    (old,) = lab.images
+    lab.world.config["cluster/a/compute"] = {"flavor": "large"}
+    lab.ok("setup a")
+    assert [lab.add_worker()] == lab.images != [old]
+
+
+def test_setup_finishes_the_image_if_it_turns_the_managed_autoscaler_off(lab):
+    lab.start_managed()
+    lab.template["autoscaler"] = "manual"
+    lab.ok("setup a")
+    assert not lab.builders
+    assert [lab.add_worker()] == lab.images
+
+
+def test_start_says_that_a_failed_node_prevents_the_build(lab):
+    lab.template["compute_nodes"] = 1
+    lab.site.faults.active.append(Fault("cloud create", 1, persists=True))
+    with lab.site.acting({"start"}):
+        assert "its own software. A node could not be created" in lab.world.run("start a").output
+
+
 def test_failed_edit_keeps_the_image_that_works(lab):
     lab.ok("start a")
     (image,) = lab.images
@@ -283,6 +315,31 @@ def test_adopted_cluster_has_no_builder_among_its_nodes_and_stop_deletes_everyth
     assert [node.name for node in lab.world.records()["a"].nodes] == ["frontend001"]
     lab.ok("stop a --yes")
     assert [*lab.images, *lab.cloud.machines] == []
+
+
+def test_stop_on_another_computer_deletes_an_image_that_was_built_after_the_export(lab):
+    archive = lab.world.directory / "a.zip"
+    lab.ok("start a --no-setup")
+    lab.ok(f"export a --save-keys --yes -o {archive}")
+    lab.world.ok(f"import {archive} --yes", computer="desktop")
+    lab.ok("setup a")
+    assert lab.images
+    with lab.site.acting({"stop"}):
+        lab.world.ok("stop a --yes", computer="desktop")
+    assert not lab.images
+
+
+@pytest.mark.parametrize("is_adopted", [False, True])
+def test_user_who_may_not_list_images_can_start_and_stop_a_cluster(lab, is_adopted):
+    def deny(_images):
+        raise CredentialsError("Listing images is not allowed.")
+
+    lab.patch.setattr(MemoryImages, "list_all", deny)
+    assert "install its own software. Listing images is not allowed." in lab.ok("start a")
+    if is_adopted:
+        DiskStore(str(lab.world.storage())).delete("a")
+        lab.ok("adopt a")
+    lab.ok("stop a --yes")
 
 
 def test_stop_keeps_the_record_while_an_image_cannot_be_deleted(lab):

@@ -52,10 +52,22 @@ def is_worker_image(image: PreparedImage, uuid: str | None = None) -> bool:
     return is_builder(image.tags.node) and uuid in (None, image.tags.uuid)
 
 
-def delete_worker_images(provider: CloudProvider, uuid: str, clock: Clock, tell: Listener) -> dict[str, str]:
+def needs_builder_until_ready(provider: CloudProvider) -> bool:
+    return bool(getattr(getattr(provider, "capabilities", None), "snapshots_need_instance", False))
+
+
+def can_hand_over(cluster: ClusterRecord) -> bool:
+    """Return whether an autoscaler will delete a builder after the command has ended."""
+    return bool(cluster.autoscaler and cluster.autoscaler.enabled)
+
+
+def delete_worker_images(
+    provider: CloudProvider, uuid: str, clock: Clock, tell: Listener, *, has_built: bool = True
+) -> dict[str, str]:
     """Delete the images of a cluster whose instances have been destroyed, and return the errors.
 
     The images are listed again afterwards, because deleting an unfinished one can leave its snapshot.
+    Unless the cluster is known to have built one, it is no error that the user may not list images.
     """
     deleted: set[str] = set()
     errors: dict[str, CloudProviderError] = {}
@@ -76,7 +88,7 @@ def delete_worker_images(provider: CloudProvider, uuid: str, clock: Clock, tell:
             delete_remaining, timeout=_DELETION_TIMEOUT, interval=provider.polling_interval, clock=clock
         )
     except CloudProviderError as error:
-        return {"worker images": str(error)}
+        return {} if isinstance(error, CredentialsError) and not has_built else {"worker images": str(error)}
     return {image: str(error) for image, error in errors.items()}
 
 

@@ -52,6 +52,15 @@ def describe_image(setup: SetupProvider, spec: NodeSpec, *, cached: bool = False
     return ImageContents(software=software, packages=frozenset(packages), user=spec.image_user, cached=cached)
 
 
+def describe_worker_base(provider: CloudProvider, spec: NodeSpec) -> str:
+    """Return what stands for the base image in the key of a worker image.
+
+    A cloud keeps a cluster on its base image when a newer one matches ``image_id``, so the key must not
+    change then. The flavor is included because it decides the architecture and the measured hardware.
+    """
+    return provider.image_base(spec) if provider.shares_kernel else f"{spec.image_id} {spec.flavor}"
+
+
 def find_best_image(contents: ImageContents, images: Iterable[PreparedImage]) -> Match | None:
     """Return the usable image that lacks the fewest packages, preferring the newest."""
     newest_first = sorted(images, key=lambda image: image.tags.created)[::-1]
@@ -107,12 +116,16 @@ def match_images(
     specs: Iterable[NodeSpec], context: Context, images: Sequence[PreparedImage]
 ) -> dict[tuple[str, ...], Match | None]:
     """Find the best baked image for each distinct image selector whose software can be baked."""
-    matches = {}
+    matches, baked = {}, [image for image in images if not is_worker_image(image)]
     for selector, spec in {get_image_selector(spec): spec for spec in specs}.items() if images else ():
         contents = describe_image(context.setup, spec)
         if contents.software and (base := context.provider.image_base(spec)):
             own = [image for image in images if is_worker_image(image) and image.tags.kind == spec.kind]
-            found = (find_best_image(replace(contents, base=base), group) for group in (own, images))
+            own_base = describe_worker_base(context.provider, spec) if own else ""
+            found = (
+                find_best_image(replace(contents, base=own_base), own),
+                find_best_image(replace(contents, base=base), baked),
+            )
             matches[selector] = min(filter(None, found), key=lambda match: match.missing, default=None)
     return matches
 

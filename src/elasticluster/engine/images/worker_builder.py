@@ -17,6 +17,7 @@ from typing import cast
 from elasticluster.engine.events import Event, Warned, ignore
 from elasticluster.engine.images.builders import Recipe, prepare_builder_spec
 from elasticluster.engine.images.cache import apply_cached_images
+from elasticluster.engine.images.selection import describe_worker_base
 from elasticluster.engine.launch.connect import boot, connect
 from elasticluster.engine.launch.create import build_requests, create
 from elasticluster.engine.limits.userdata import prepend_command
@@ -24,6 +25,7 @@ from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import Batch, find_instance_ids
 from elasticluster.engine.ports import Clock, ClusterStore, EventLog
 from elasticluster.engine.setup_job import make_setup_job
+from elasticluster.engine.worker_images import needs_builder_until_ready
 from elasticluster.exceptions import ClusterError, ElastiClusterError
 from elasticluster.model import ClusterRecord, ImageRequest, Json, KeyPair, NodeRecord, NodeState
 
@@ -130,7 +132,7 @@ class Builder:
         provider, request = self._parent.context.provider, self._request
         provider.preflight(self._parent.cluster, [request], ignore)  # the start has shown its warnings
         provider.provide_images([request], self._parent.tell)
-        self.key = self._recipe.with_base_image(provider.image_base(request.spec)).contents.key
+        self.key = self._recipe.with_base_image(describe_worker_base(provider, request.spec)).contents.key
         (cached,) = apply_cached_images(self._parent, [replace(request, spec=self._recipe.spec)])
         self._request = replace(request, image=cached.image)
 
@@ -147,8 +149,7 @@ class Builder:
             via: the cluster's gateway, if it has one.
             can_hand_over: whether an autoscaler will delete the instance later. Otherwise, this waits.
         """
-        provider = self._operation.context.provider
-        is_needed = bool(getattr(getattr(provider, "capabilities", None), "snapshots_need_instance", False))
+        is_needed = needs_builder_until_ready(self._operation.context.provider)
         try:
             with tempfile.TemporaryDirectory(prefix="elasticluster-") as self._store.directory:
                 self._install(via)

@@ -10,15 +10,17 @@ from elasticluster._util.money import format_amount
 from elasticluster.engine._accounting.stored import HOUR
 from elasticluster.engine._accounting.totals import estimate_cost, get_price, get_rate, sum_charged
 from elasticluster.engine.images.builders import Recipe, build_recipes
-from elasticluster.engine.images.keys import is_cache_key
-from elasticluster.engine.images.selection import find_boot_problem
+from elasticluster.engine.images.keys import ImageContents, is_cache_key
+from elasticluster.engine.images.selection import describe_worker_base, find_boot_problem
 from elasticluster.engine.operation import Context
 from elasticluster.engine.setup_job import get_node_size
 from elasticluster.engine.worker_images import (
     SNAPSHOT_TIMEOUT,
     ImageInspector,
+    can_hand_over,
     is_worker_image,
     list_all_images,
+    needs_builder_until_ready,
 )
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, PreparedImage
@@ -47,6 +49,11 @@ class WorkerImagePlan:
     outdated: list[PreparedImage] = field(default_factory=list)
     obstacles: dict[str, str] = field(default_factory=dict)
 
+    def abandon(self, reason: str) -> None:
+        """Build none of the images."""
+        self.obstacles |= dict.fromkeys(self.recipes, reason)
+        self.recipes = {}
+
 
 def plan_worker_images(cluster: ClusterRecord, context: Context) -> WorkerImagePlan:
     """Compare the images that a cluster has with those that it needs, without changing anything."""
@@ -68,8 +75,7 @@ def plan_worker_images(cluster: ClusterRecord, context: Context) -> WorkerImageP
     seconds, limit = _find_time_limit(cluster, [recipe.spec for recipe in plan.recipes.values()], now)
     plan.deadline = now + seconds
     if seconds < _MIN_SECONDS:
-        plan.obstacles |= dict.fromkeys(plan.recipes, f"Too little of the cluster's {limit} is left.")
-        plan.recipes = {}
+        plan.abandon(f"Too little of the cluster's {limit} is left.")
     return plan
 
 
@@ -99,18 +105,20 @@ def _plan_kind(
         plan.obstacles[spec.kind] = "Only the software of the bundled playbooks can be installed in advance."
         return
 
-    def suits(image: PreparedImage) -> bool:
-        is_current = recipe.contents.count_missing(image.key) == 0
+    def suits(image: PreparedImage, contents: ImageContents) -> bool:
+        is_current = contents.count_missing(image.key) == 0
         return is_current and not find_boot_problem(context.provider, spec, image.id)
 
     baked = (i for i in images if i.tags.owner == cluster.owner and not is_worker_image(i))
-    if any(suits(image) for image in baked if not is_cache_key(image.key)):
+    if any(suits(image, recipe.contents) for image in baked if not is_cache_key(image.key)):
         return
+    recipe = recipe.with_base_image(describe_worker_base(context.provider, spec))
     own = [image for image in plan.outdated if image.tags.kind == spec.kind]
-    kept = [image for image in own if suits(image)][:1]
+    kept = [image for image in own if suits(image, recipe.contents)][:1]
     build = cluster.image_builds.get(spec.kind)
     is_recent = build and context.wall_time() < build.captured + SNAPSHOT_TIMEOUT
-    if not kept and build and is_recent and build.key == recipe.contents.key:
+    can_finish = can_hand_over(cluster) or not needs_builder_until_ready(context.provider)
+    if not kept and build and is_recent and can_finish and build.key == recipe.contents.key:
         kept = [image for image in own if not image.key]
         plan.pending |= {spec.kind} if kept else set()
     if kept:

@@ -37,7 +37,7 @@ from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.ssh_targets import gateway
 from elasticluster.engine.volumes.attach import attach_volumes
-from elasticluster.engine.worker_images import delete_builders, is_ready
+from elasticluster.engine.worker_images import can_hand_over, delete_builders, is_ready
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
 from elasticluster.model import SET_UP, ClusterRecord, ImageBuild, Json, Report, SetupResult, Verdict
 from elasticluster.naming import name_builder
@@ -89,17 +89,18 @@ class WorkerImages:
     def launch(self) -> None:
         """Request the builders. The nodes must have been requested, so that they get the quota first."""
         operation, context = self._operation, self._operation.context
-        if not self._is_enabled or any(operation.node(name).failure for name in operation.requested):
+        if not self._is_enabled:
             return
         operation.cluster = operation.prices.apply(operation.cluster, _PRICE_TIMEOUT)
         self._plan = plan = plan_worker_images(operation.cluster, context)
+        if any(operation.node(name).failure for name in operation.requested):
+            plan.abandon("A node could not be created, and nodes get the quota first.")
         try:
             self._delete_earlier_builders()
             if plan.recipes and not operation.preparing:
                 context.provider.prepare(operation.cluster, context.store.key_pair(operation.cluster))
         except CloudProviderError as error:
-            plan.obstacles |= dict.fromkeys(plan.recipes, error.message)
-            plan.recipes = {}
+            plan.abandon(error.message)
         for number, (kind, recipe) in enumerate(plan.recipes.items(), start=1):
             builder = Builder(operation, recipe, name_builder(number), plan.deadline)
             try:
@@ -125,9 +126,8 @@ class WorkerImages:
         for builder in self._builders:
             builder.launch()
         cluster = self._operation.cluster
-        is_managed = bool(cluster.autoscaler and cluster.autoscaler.enabled)
         self._futures = [
-            run_in_background(partial(builder.build, gateway(cluster), can_hand_over=is_managed))
+            run_in_background(partial(builder.build, gateway(cluster), can_hand_over=can_hand_over(cluster)))
             for builder in self._builders
         ]
 
@@ -159,8 +159,7 @@ class WorkerImages:
             return
         listing = list_cluster_instances(operation.cluster, operation.context.provider)
         operation.cluster = count_builders(operation.cluster, operation.context, listing)
-        is_managed = operation.cluster.autoscaler and operation.cluster.autoscaler.enabled
-        needed = self._plan.pending if is_managed else ()
+        needed = self._plan.pending if can_hand_over(operation.cluster) else ()
         unneeded = [
             builder
             for builder in list_builders(operation.cluster, listing)
