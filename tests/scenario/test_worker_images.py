@@ -381,6 +381,17 @@ def test_cost_includes_the_builder(lab):
     assert lab.read_cost() == (pytest.approx(1, abs=0.01), "about")
 
 
+def test_builder_is_not_charged_after_its_deadline_if_the_computer_sleeps(lab):
+    def install(*_args):
+        lab.site.pass_time(10 * HOUR)
+        return SetupResult(error="The connection was lost.")
+
+    lab.patch.setattr(AnsibleSetupProvider, "bake", install)
+    lab.ok("start a")
+    lab.ok("stop a --yes")
+    assert lab.read_cost() == (pytest.approx(10 + 2, abs=0.01), "at most")
+
+
 @pytest.mark.parametrize(
     ("limit", "hours"),
     [({}, 2), ({"lifetime": "1h"}, 1), ({"budget": 4}, 1), ({"pause_when_idle": "10m"}, 1)],

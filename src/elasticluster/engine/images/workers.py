@@ -207,17 +207,23 @@ class WorkerImages:
             build = replace(build, since=builder.launched, captured=builder.captured)
             operation.cluster = cluster.with_build(builder.kind, build)
             if builder.deleted:
-                end = builder.deleted if builder.instance_id else builder.launched
-                operation.cluster = note_builder_stop(operation.cluster, builder.kind, end)
+                self._count(builder.kind, builder.deleted if builder.instance_id else builder.launched)
             elif not builder.is_handed_over:
                 operation.warn(
                     f"Could not delete the image builder of '{builder.kind}' nodes. "
                     f"To try again: {CommandLine('setup', cluster.name)}"
                 )
             elif not bills_stopped(operation.context.provider):
-                operation.cluster = note_builder_stop(operation.cluster, builder.kind, builder.captured)
+                self._count(builder.kind, builder.captured)
         operation.save()
         relax_budget(operation)
+
+    def _count(self, kind: str, end: float) -> None:
+        """Count a builder's time. It may have powered itself off while this computer was asleep."""
+        operation, certainty = self._operation, Certainty.KNOWN
+        if end > self._plan.deadline and not bills_stopped(operation.context.provider):
+            end, certainty = self._plan.deadline, Certainty.LIKELY
+        operation.cluster = note_builder_stop(operation.cluster, kind, end, certainty)
 
     def _announce(self, hardware: Mapping[str, Mapping[str, Json]]) -> None:
         """Give the schedulers the hardware of the kinds on which no worker has measured it."""
