@@ -2,16 +2,20 @@
 
 import os
 import shutil
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
+from elasticluster import Cluster, JsonRepository
 from elasticluster._node.run import copier
 from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster._copy import copy_files
+from elasticluster.model import NodeState
 from elasticluster.ssh import copy
+from elasticluster.ssh.hostkeys import write_known_hosts
 from elasticluster.ssh.runner import Runner
 
 _runner = Runner()  # shared, to save a login for each test
@@ -82,3 +86,15 @@ def create(*names):
 
 def list_files(root):
     return {str(path.relative_to(root)) for path in Path(root).rglob("*") if not path.is_dir()}
+
+
+def connect(server, directory, **changes):
+    """Return a stored cluster whose frontend is `server`."""
+    repository = JsonRepository(str(directory / "storage"))
+    cluster = Cluster("demo", user_key_private=str(server.key), repository=repository)
+    node = cluster.add_node("frontend", "image", server.user, "flavor", "default")
+    address = {"public_ip": "127.0.0.1", "ssh_port": server.port, "host_keys": (server.host_key,)}
+    node.record = replace(node.record, **{"state": NodeState.READY, **address, **changes})
+    repository.save_or_update(cluster)
+    write_known_hosts(cluster.record, cluster.known_hosts_file)
+    return cluster

@@ -43,7 +43,7 @@ class CopyFiles(Command):
 
     def execute(self) -> int:
         from elasticluster.cli.progress import print_event
-        from elasticluster.cluster._copy import copy_files, copy_files_as_root
+        from elasticluster.cluster._copy import copy_files
         from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
         from elasticluster.cluster._handle import Handle
 
@@ -61,8 +61,8 @@ class CopyFiles(Command):
             with handle.runner:
                 copy(handle, sources, destination, host=host, exclude=exclude)
             return 0
-        copied = (copy_files_as_root if self.params.sudo else copy_files)(
-            handle, sources, destination, host=host, upload=upload, exclude=exclude
+        copied = copy_files(
+            handle, sources, destination, host=host, upload=upload, exclude=exclude, sudo=self.params.sudo
         )
         # The shell hides whether the source was a pattern, but a new name seldom drops the extension.
         if PurePath(sources[0]).suffix and not PurePath(destination).suffix:

@@ -15,7 +15,7 @@ from typing import Any, TypeAlias
 from elasticluster._util.hints import use_options
 from elasticluster.cluster._arguments import parse_command, parse_timeout
 from elasticluster.cluster._cleanup import find_linked_results
-from elasticluster.cluster._copy import copy_files, copy_files_as_root, list_paths
+from elasticluster.cluster._copy import copy_files, list_paths
 from elasticluster.cluster._guest_copy import GuestCopy, download_from_guests, upload_to_guests
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._progress import Progress
@@ -109,9 +109,7 @@ def upload(
     sudo: bool = False,
 ) -> None:
     sources = [*map(_expand_user, list_paths(source))]
-    copy = partial(
-        copy_files_as_root if sudo else copy_files, handle, sources, destination, upload=True, exclude=exclude
-    )
+    copy = partial(copy_files, handle, sources, destination, upload=True, exclude=exclude, sudo=sudo)
     copied = use_node(handle, node, lambda host: copy(host=host))
     if _is_list(source):
         copied.warn_if_renamed(handle.listener)
@@ -129,12 +127,7 @@ def download(
     sources = list_paths(source)
     handle.block.note_download(node, sources, complete=False)
     copy = partial(
-        copy_files_as_root if sudo else copy_files,
-        handle,
-        sources,
-        _expand_user(destination),
-        upload=False,
-        exclude=exclude,
+        copy_files, handle, sources, _expand_user(destination), upload=False, exclude=exclude, sudo=sudo
     )
 
     def fetch(host: SshTarget) -> bool:

@@ -5,16 +5,13 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TypeAlias
 
 from elasticluster.cluster._handle import Handle
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
 from elasticluster.naming import printable
-
-if TYPE_CHECKING:
-    from elasticluster.ssh.copy import Copier
 
 _Path: TypeAlias = str | os.PathLike[str]
 
@@ -51,6 +48,7 @@ def copy_files(
     host: SshTarget,
     upload: bool,
     exclude: str | Sequence[str] = (),
+    sudo: bool = False,
 ) -> Copied:
     """Copy files and directories, creating missing directories. Progress goes to the cluster's listener.
 
@@ -60,6 +58,7 @@ def copy_files(
         destination: a directory, or the new name of a single file that is not given as a pattern. Remote
             paths start in the home directory.
         exclude: patterns in ``.gitignore`` syntax. Uploads also apply ``.elasticlusterignore`` files.
+        sudo: root reads or writes the node's files.
 
     Raises:
         UsageError: a path or pattern is invalid, or a local source does not exist.
@@ -68,29 +67,8 @@ def copy_files(
     """
     from elasticluster.ssh.copy import Copier
 
-    return _copy(Copier(handle.runner, host, handle.listener, upload=upload), sources, destination, exclude)
-
-
-def copy_files_as_root(
-    handle: Handle,
-    sources: _Path | Sequence[_Path],
-    destination: _Path,
-    *,
-    host: SshTarget,
-    upload: bool,
-    exclude: str | Sequence[str] = (),
-) -> Copied:
-    """Like :func:`copy_files`, but root reads or writes the node's files."""
-    from elasticluster.ssh.copy import Copier
-
-    copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root")
-    return _copy(copier, sources, destination, exclude)
-
-
-def _copy(
-    copier: Copier, sources: _Path | Sequence[_Path], destination: _Path, exclude: str | Sequence[str]
-) -> Copied:
-    paths, target = check_paths(sources, destination, upload=copier.is_upload)
+    paths, target = check_paths(sources, destination, upload=upload)
+    copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root" if sudo else "")
     is_exact = copier.copy(paths, target, exclude)
     renamed = (paths[0], target) if copier.new_name else None
     return Copied(is_exact=is_exact, renamed=renamed, dangling=copier.dangling)

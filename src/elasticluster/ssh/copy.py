@@ -92,7 +92,7 @@ class Copier(Transfer):
     ) -> None:
         super().__init__(target.name, listener, upload=upload)
         self.dangling: list[str] = []
-        self.new_name, self.is_upload = "", upload
+        self.new_name = ""
         self._session: Session | None = None
         self._runner, self._target, self._user = runner, target, user
         self._has_rsync = self._rsync_skipped_files = self._is_cancelled = False
@@ -134,7 +134,9 @@ class Copier(Transfer):
 
     def _list(self, *, missing_ok: bool) -> Listing:
         if self._upload:
-            selection = Selection(self._rules, self._ignore_files)
+            # A backup has other users' links, which must not fetch this computer's files for them.
+            reach = [] if self._user == copier.ROOT else [Path("/")]
+            selection = Selection(self._rules, self._ignore_files, reach=reach)
             try:
                 return list_sources(self._sources, selection, Expander(os.environ), missing_ok=missing_ok)
             except OSError:

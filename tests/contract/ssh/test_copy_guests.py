@@ -6,19 +6,21 @@ The node's end runs in a mount namespace, in which ``/home`` and ``/etc/passwd``
 import json
 import os
 import shlex
+import signal
+import threading
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from tests.support.copying import create, list_files
+from tests.support.copying import connect, create, list_files
 
 from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster import _guest_copy
-from elasticluster.cluster._copy import copy_files, copy_files_as_root
+from elasticluster.cluster._copy import copy_files
 from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterError, UsageError
-from elasticluster.ssh import copy
+from elasticluster.ssh import copy, guest_copy
 from elasticluster.ssh.runner import Runner
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux", "root")]
@@ -61,6 +63,7 @@ def course(server, tmp_path, monkeypatch):
         lines.append(f"{name}:x:{uid}:{uid}::/home/{name}:/bin/sh\n")
     Path("passwd").write_text("".join(lines))
     mounts = f"cd {shlex.quote(str(tmp_path))} && mount --bind passwd /etc/passwd && mount --bind home /home"
+    mounts += " && if [ -e limits ]; then . ./limits; fi"
     prefix = ["unshare", "--mount", "sh", "-c", f'{mounts} && exec "$@"', "sh"]
     monkeypatch.setattr(copy, "build_script_argv", lambda path: [*prefix, *build_script_argv(path)])
     monkeypatch.setattr(_guest_copy, "_ACCOUNTS", str(tmp_path / "accounts.json"))
@@ -148,11 +151,71 @@ def test_private_file_is_readable_in_the_directory_for_the_class(course):
 def test_root_follows_no_link_out_of_the_source_and_keeps_the_owner_of_a_replaced_file(course):
     course.hand_out("week1")
     Path("home/ada/accounts").symlink_to("/etc/passwd")
-    copy_files_as_root(course.handle, "/home", "backup", host=course.host, upload=False)
+    copy_files(course.handle, "/home", "backup", host=course.host, upload=False, sudo=True)
     assert Path("backup/home/ada/week1/task").read_text() == "week1/task"
     assert Path("backup/home/ada/accounts").is_symlink()
 
     Path("week1/task").write_text("restored")
-    copy_files_as_root(course.handle, "week1", "/home/ada", host=course.host, upload=True)
+    copy_files(course.handle, "week1", "/home/ada", host=course.host, upload=True, sudo=True)
     assert Path("home/ada/week1/task").read_text() == "restored"
     assert Path("home/ada/week1/task").stat().st_uid == UIDS["ada"]
+
+
+def test_restoring_a_backup_gives_nobody_the_local_target_of_their_link(course):
+    create("private", "backup/ada/notes")
+    Path("backup/ada/link").symlink_to(Path("private").absolute())
+    copy_files(course.handle, "backup/ada", "/home/", host=course.host, upload=True, sudo=True)
+    assert Path("home/ada/link").is_symlink()
+
+
+def test_cluster_serves_the_others_despite_a_closed_home_and_awkward_files(course, server, tmp_path):
+    cluster = connect(server, tmp_path)
+    course.enroll("ada", "alan", "emmy", cluster=cluster.record.uuid)
+    Path("home/ada").chmod(0)
+    state = Path("home/alan/.local/state/elasticluster")
+    state.mkdir(parents=True)
+    os.chown(state, UIDS["alan"], UIDS["alan"])
+    os.mkfifo(state / "received.new")
+    with pytest.raises(ClusterError, match=r"1 of 3 guests.\nada: .*Permission denied"):
+        cluster.upload_to_guests("week1")
+    assert list_files("home/alan/week1") == list_files("home/emmy/week1") == {"task", "data.csv"}
+
+    create("home/alan/Week 1/task")  # the pattern now has two matches with one name
+    with pytest.raises(ClusterError, match=r"2 of 3 guests.\nada: .*\nalan: "):
+        cluster.download_from_guests("[Ww]eek*1/task", "work")
+    assert list_files("work") == {"emmy/task"}
+
+
+def test_guest_without_space_keeps_the_old_version_and_no_partial_file(course):
+    course.enroll("ada")
+    course.hand_out("week1")
+    Path("week1/task").write_bytes(bytes(2**21))
+    Path("limits").write_text("ulimit -f 1024")  # writing fails midway, as it does at a quota
+    with pytest.raises(ClusterError, match=r"ada: .*week1/task: File too large"):
+        course.hand_out("week1")
+    assert list_files("home/ada/week1") == {"task", "data.csv"}
+    assert Path("home/ada/week1/task").read_text() == "week1/task"
+
+
+def test_ctrl_c_starts_no_more_copies_and_repeating_serves_everyone(course, monkeypatch):
+    hash_source, is_interrupted, workers = guest_copy.hash_source, threading.Event(), []
+
+    def interrupt(base, entry):
+        if not workers:
+            workers.append(threading.current_thread())
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+            is_interrupted.wait(60)
+        return hash_source(base, entry)
+
+    monkeypatch.setattr(_guest_copy, "_PARALLEL_COPIES", 1)
+    monkeypatch.setattr(guest_copy, "hash_source", interrupt)
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
+    try:
+        with pytest.raises(KeyboardInterrupt):
+            course.hand_out("week1")
+    finally:
+        signal.signal(signal.SIGINT, previous)
+        is_interrupted.set()
+    workers[0].join()
+    assert not list_files("home")
+    assert course.hand_out("week1").copied == ("ada", "alan")

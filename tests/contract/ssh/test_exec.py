@@ -14,32 +14,20 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from tests.support.copying import connect
 from tests.support.fork_server import run_cli
 from tests.support.ports import free_port
 from tests.support.processes import read_state
 
-from elasticluster import Cluster, JsonRepository
+from elasticluster import Cluster
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.exceptions import ClusterError, ClusterNotFound, NodeNotFound, ReadinessError, UsageError
-from elasticluster.model import NodeState
 from elasticluster.playbooks.nodelib import poll
-from elasticluster.ssh.hostkeys import write_known_hosts
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
 ODD_WORDS = ["a b", "it's", '"$HOME" `id` !x', "back\\\\slash\nnewline", "", "*", "-n", "é"]
-
-
-def connect(server, directory, **changes):
-    repository = JsonRepository(str(directory / "storage"))
-    cluster = Cluster("demo", user_key_private=str(server.key), repository=repository)
-    node = cluster.add_node("frontend", "image", server.user, "flavor", "default")
-    address = {"public_ip": "127.0.0.1", "ssh_port": server.port, "host_keys": (server.host_key,)}
-    node.record = replace(node.record, **{"state": NodeState.READY, **address, **changes})
-    repository.save_or_update(cluster)
-    write_known_hosts(cluster.record, cluster.known_hosts_file)
-    return cluster
 
 
 @pytest.fixture

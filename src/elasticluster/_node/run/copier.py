@@ -239,6 +239,9 @@ def receive(
                 else:
                     partial.replace(target.path)
         except OSError as error:
+            if receipts:  # a hidden file must not use up the rest of a guest's quota
+                with contextlib.suppress(OSError):
+                    partial.unlink()
             raise OSError(error.errno, error.strerror, target.path) from error
     return skipped
 

@@ -94,6 +94,7 @@ class Receipts:
             path = self._home / _FILE
             path.parent.mkdir(parents=True, exist_ok=True)
             new = path.with_suffix(".new")
+            new.unlink(missing_ok=True)  # writing to a named pipe would hold up the whole class
             new.write_text(json.dumps(self._digests, indent=1))
             new.replace(path)
 
