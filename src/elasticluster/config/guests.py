@@ -11,7 +11,7 @@ from elasticluster.config.reader import Entry
 from elasticluster.model import ComponentRef
 from elasticluster.setup.guests import (
     GUESTS,
-    format_people,
+    format_roster,
     list_warnings,
     names_roster,
     parse_columns,
@@ -44,7 +44,7 @@ def expand_roster(entry: Entry, columns: Entry | None, report: Report) -> str:
         pass  # the columns are reported like any other invalid variable
     else:
         report.warnings += [Problem(Position(str(path), line), text) for line, text in roster.warnings]
-        return format_people(roster.people)
+        return format_roster(roster)
     return str(path)
 
 

@@ -52,11 +52,11 @@ def _check_reuse(users: list[tuple[str, int | None]], former: Mapping[str, int |
 
 def read_guest_names(variables: Mapping[str, Json]) -> list[str]:
     """Return the account names that the guests get, unless they are taken."""
-    return [guest["user"] for guest in _read(variables, GUESTS) or ()]
+    return [guest["user"] for guest in _read(variables, GUESTS) or () if "user" in guest]
 
 
 def count_guests(variables: Mapping[str, Json]) -> int:
-    return len(_read(variables, GUESTS) or ())
+    return sum("user" in guest for guest in _read(variables, GUESTS) or ())
 
 
 def _check_guests(kinds: list[Mapping[str, Json]], *, is_single_node: bool) -> Iterator[str]:

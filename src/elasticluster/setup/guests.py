@@ -15,6 +15,7 @@ from urllib.parse import unquote
 
 from elasticluster._util.parsing import quote
 from elasticluster.model import Json
+from elasticluster.playbooks.roles.common.files.matching import SKIPPED
 from elasticluster.setup.roster import COLUMN_KEYS, Person, Roster, RosterError, parse_file, parse_names
 
 GUESTS = "common_guests"
@@ -85,6 +86,15 @@ def format_people(people: Iterable[Person]) -> str:
     return json.dumps(entries, ensure_ascii=False)
 
 
+def format_roster(roster: Roster) -> str:
+    """Like :func:`format_people`, but also store the traces of skipped rows, which create no accounts."""
+    entries = [
+        *json.loads(format_people(roster.people)),
+        *({SKIPPED: trace} for trace in sorted(roster.traces)),
+    ]
+    return json.dumps(entries, ensure_ascii=False)
+
+
 def describe_guests(value: Json) -> Json:
     """Return the stored form as a readable list, and any other value as it is."""
     try:
@@ -92,7 +102,9 @@ def describe_guests(value: Json) -> Json:
     except (ValueError, TypeError, AttributeError):
         return value
     keys = ("name", "email", "login", "id")
-    return [" ".join(person[key] for key in keys if key in person) for person in people]
+    return [
+        " ".join(person[key] for key in keys if key in person) for person in people if SKIPPED not in person
+    ]
 
 
 def convert_guests(value: Json) -> list[dict[str, str]]:
@@ -110,7 +122,10 @@ def convert_guests(value: Json) -> list[dict[str, str]]:
         raise ValueError(_EXPECTED)  # noqa: TRY004 - as for any other invalid value
     if roster := _read_names(value):
         value = json.loads(format_people(roster.people))
-    if not all(isinstance(item, dict) and _USER_RE.fullmatch(str(item.get("user"))) for item in value):
+    if not all(
+        isinstance(item, dict) and (SKIPPED in item or _USER_RE.fullmatch(str(item.get("user"))))
+        for item in value
+    ):
         raise ValueError(_EXPECTED)
     return [*value]
 
@@ -138,7 +153,9 @@ def read_inline_guests(text: str) -> Roster:
     if roster := _read_names(_parse_list(text) if text.startswith("[") else None):
         return roster
     guests: list[Json] = [
-        {key: unquote(str(guest[key])) for key in _DETAILS if key in guest} for guest in convert_guests(text)
+        {key: unquote(str(guest[key])) for key in _DETAILS if key in guest}
+        for guest in convert_guests(text)
+        if SKIPPED not in guest
     ]
     return Roster([Person(line=number, **guest) for number, guest in enumerate(guests, 1)])
 
@@ -160,7 +177,7 @@ def _refer_to_entries(message: str) -> str:
 def _load(path: str, columns: Mapping[str, str]) -> str:
     try:
         file = Path(os.path.expanduser(path))  # noqa: PTH111 - never raises
-        return format_people(read_roster(file, columns).people)
+        return format_roster(read_roster(file, columns))
     except OSError as error:
         raise ValueError(f"cannot read {path!r}: {error.strerror}; {_EXPECTED}") from None
     except RosterError as error:

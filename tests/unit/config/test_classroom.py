@@ -153,3 +153,14 @@ def test_invalid_guest_columns_are_rejected(files, columns, problem):
 def test_guest_columns_without_a_roster_get_a_warning(files):
     (warning,) = read(files, f"{GUESTS}=3\nglobal_var_common_guest_columns={{name: 1}}").warnings("slurm")
     assert "has no effect" in warning.message
+
+
+def test_skipped_row_is_stored_but_is_not_counted_as_a_guest(files):
+    (files.folder / "class.csv").write_text("Name,Quiz,Email\nPoints,100,\nWei Li,8,wei@a.example")
+    configuration = read(files, f"{GUESTS}=class.csv")
+    assert not find_problems(configuration, "slurm")
+    assert [guest.get("user") for guest in get_guests(configuration.template("slurm").to_record())] == [
+        "wei",
+        None,
+    ]
+    assert [person.user for person in configuration.preview_guests("slurm").accounts] == ["wei"]

@@ -9,7 +9,7 @@ import pytest
 
 from elasticluster.playbooks.roles.common.files import guests
 from elasticluster.playbooks.software.roles.jupyterhub.files import passwords
-from elasticluster.setup.guests import convert_guests, format_people
+from elasticluster.setup.guests import convert_guests, describe_guests, format_people, format_roster
 from elasticluster.setup.roster import parse_roster
 
 JOSE, JOSE_2 = "José García", "Jose Garcia"
@@ -29,7 +29,7 @@ def assign(home, monkeypatch, capsys):
     def apply(value, cluster="first", **options):
         request = {"login": "root", "users": {}, "former_users": {}, "groups": {}, "is_setup": True}
         if isinstance(value, list):
-            value = format_people(parse_roster("\n".join(value)).people)
+            value = format_roster(parse_roster("\n".join(value)))
         request |= {"volumes": [], "mounts": []}
         request |= {"guests": convert_guests(value), "is_enabled": True, **options}
         monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(request)))
@@ -454,3 +454,43 @@ def test_reading_a_row_differently_changes_no_account(assign, home, earlier, tex
 def test_student_does_not_inherit_the_account_of_their_tutor(assign):
     assign(["Name,Email", "David Hilbert,dh@a.example"])
     assert [*assign(["Name,Tutor email,Email", "Ada Lovelace,dh@a.example,ada@a.example"])] == ["ada"]
+
+
+@pytest.mark.parametrize(
+    ("details", "text"),
+    [
+        ({"name": "Lea"}, "Name,Quiz,Email\nLea,8,\nWei Li,8,wei@a.example"),
+        ({"name": "Lea Martin"}, "Lea Martin,1000,8\nWei Li,22001231,8"),
+        ({"name": "Lea Martin"}, "Name,Student ID\nLea Martin,1001\nLea Martin,1002"),
+        ({"name": "Lea Martin"}, "Name,Student ID\nLea Martin,1001\nLea Martin,"),
+        ({"email": "lea@a.example"}, "Tutor email,Email\ndh@a.example,\n,lea@a.example"),
+        ({"email": "dh@a.example"}, "Name,Tutor email,Email\n,dh@a.example,lea@a.example"),
+        ({"email": "dh@a.example"}, "Name,ID,Tutor email\n,1000,dh@a.example\nWei Li,1001,dh@a.example"),
+    ],
+)
+def test_account_from_2_1_stays_open_until_its_row_is_deleted(assign, details, text):
+    accounts = assign(json.dumps([{"user": "old", **details}]))
+    request = {"guests": convert_guests(format_roster(parse_roster(text)))}
+    for _ in range(2):
+        assert "old" in guests.revoke("first", request)["guests"]["current"]
+        assert assign([text])["old"] == accounts["old"]
+    assert "old" not in assign(["Emmy Noether"])
+
+
+def test_skipped_row_gets_no_account_and_unlocks_none(assign):
+    gradebook = ["Name,Quiz,Email", "Points,100,", "Wei Li,8,wei@a.example"]
+    assert describe_guests(format_roster(parse_roster("\n".join(gradebook)))) == ["Wei Li wei@a.example"]
+    assert [*assign(gradebook)] == ["wei"]
+    assign(["Points"])
+    assert "points" in assign(gradebook)
+    assert "The account points stays open" in assign.output
+    assign(["Emmy Noether"])
+    assert [*assign(gradebook)] == ["wei"]
+
+
+def test_namesakes_share_their_account_until_the_roster_says_who_keeps_it(assign):
+    shared = assign(["Lea Martin"])
+    assert assign(["Name,ID", "Lea Martin,1001", "Lea Martin,1002"]) == shared
+    assert "enter lea-martin in a `Username` column" in assign.output
+    assert len(assign(["Name,ID,Username", "Lea Martin,1001,", "Lea Martin,1002,lea-martin"])) == 2
+    assert guests.load(guests.PEOPLE)["lea-martin"]["id"] == "1002"

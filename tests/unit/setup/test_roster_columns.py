@@ -105,6 +105,7 @@ def test_telephone_numbers_dates_and_grades_are_not_taken_for_ids():
         ("Name,Email\nAda Lovelace,ada@a.example\nAlan,", ["ada", "alan"], [3]),
         ("Name,ID,Email\nA L,1001,a@a.example\nB T,1002,b@a.example\nSum,2003,", ["a", "b", "sum"], [4]),
         ("Name,Group\nAda,1\n,2", ["ada"], [3]),
+        ("id,first_name,last_name,email\nalove,Ada,Lovelace,\naturing,,,", ["ada-lovelace", "aturing"], [3]),
     ],
 )
 def test_row_without_the_identifier_of_the_others_is_reported(text, users, warned):
@@ -118,9 +119,10 @@ def test_stray_quotation_mark_does_not_swallow_the_rows_up_to_the_next_one():
 
 
 @pytest.mark.parametrize("name", ["Skłodowska", "Łukasz", "Michał", "Bąk", "Żak"])
-def test_name_with_a_symbol_in_the_assumed_encoding_is_rejected(name):
-    with pytest.raises(RosterError, match=r"line 2: .*UTF-8"):
-        parse_file(f"Name\n{name}\n".encode("cp1250"))
+def test_name_with_a_symbol_in_the_assumed_encoding_gets_advice(name):
+    ((line, warning),) = parse_file(f"Name\n{name}\n".encode("cp1250")).warnings
+    assert line == 2
+    assert "UTF-8" in warning
 
 
 @pytest.mark.parametrize(

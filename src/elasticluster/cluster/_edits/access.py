@@ -50,6 +50,8 @@ def _keep_guests(old: Json, new: Json) -> Json:
     """Keep a guest who shares an identifier with a new entry, or whose name and account are unchanged."""
 
     def identify(guest: Mapping[str, str]) -> set[tuple[str, ...]]:
+        if "user" not in guest:  # a row that the roster skips
+            return {*guest.items()}
         name = guest["user"], guest.get("name", ""), guest.get("email", "")
         return {name, *((key, guest[key]) for key in _GUEST_IDENTIFIERS if key in guest)}
 

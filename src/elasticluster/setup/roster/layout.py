@@ -235,6 +235,7 @@ class Layout:
         if not rating.is_personal:
             text = f"ignored the column {heading}, because students share its addresses"
             self.warnings.append((line, f"{text}; to use it anyway, {NAME_THE_COLUMNS}"))
+            self._spare = found
             return
         if best in headed:
             self._roles[best] = "email"
@@ -284,7 +285,11 @@ class Layout:
             return
         has_ids = any(person.id for _, person in people)
         inferred = None if has_ids else self._infer_id(people)
-        if not ((inferred is not None and self._is_key(inferred)) or {*self._roles.values()} - {*_NAMES}):
+        has_words_as_ids = self._roles.get(0) == "id" and not has_ids  # as in nbgrader
+        has_other_key = (inferred is not None and self._is_key(inferred)) or {*self._roles.values()} - {
+            *_NAMES
+        }
+        if has_words_as_ids or not has_other_key:
             self._infer_name()
         if inferred is not None and self._fallback_name is None:
             self._ids, self._inferred_id = [inferred], inferred
@@ -312,7 +317,8 @@ class Layout:
         """Let a first column that tells all rows apart stand in for missing names."""
         is_text = all(any(map(str.isalpha, remove_addresses(cell))) for cell in self._list_cells(0))
         nameless = [row for row in self._rows if not self.read(row)]
-        if nameless and self.has_names and 0 in self._list_unknown() and is_text and self._is_key(0):
+        is_unused = 0 in self._list_unknown() or self._roles.get(0) == "id"
+        if nameless and self.has_names and is_unused and is_text and self._is_key(0):
             self._fallback_name = 0
             text = f"this row has no name, so its account comes from the column {quote(self._label(0))}"
             self.warnings += [

@@ -90,8 +90,9 @@ def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
     else:  # a spreadsheet does not quote the commas in a single column, unless they are its separator
         pairs = [(row, _read_cells(row, header)) for row in rows]
     titles = {*_find_titles(pairs, has_header=bool(header))}
-    for row in (row for row in rows if row.line in titles):
-        roster.skip(row, "it looks like a title or heading", "if it is a person, add an e-mail address")
+    for row, person in (pair for pair in pairs if pair[0].line in titles):
+        advice = "if it is a person, add an e-mail address"
+        roster.skip_in_doubt(row, person, "it looks like a title or heading", advice)
     pairs = [(row, person) for row, person in pairs if row.line not in titles]
     if not (header or layout):
         _check_cells(pairs)
@@ -155,11 +156,12 @@ def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterat
         if not (person := layout.read(row)):
             remedy = "fill in its name" if layout.has_names else "call that column `Name`"
             advice = f"if it is a person, {remedy}, or {NAME_THE_COLUMNS}"
-            roster.skip(row, "it has no name, e-mail address, user name or ID", advice)
+            roster.skip_in_doubt(row, None, "it has no name, e-mail address, user name or ID", advice)
         elif person.name in _CANVAS_ROWS:
             roster.skip(row, "Canvas adds this row")
         elif not person.is_identified and len({*read_header(row.cells).values()}) > 1:
-            roster.skip(row, "it is another header", "make sure that the columns below it are the same")
+            advice = "make sure that the columns below it are the same"
+            roster.skip_in_doubt(row, person, "it is another header", advice)
         else:
             yield row, person
 
@@ -167,7 +169,7 @@ def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterat
 def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> Iterator[tuple[Row, Person]]:
     """Report the rows that lack the identifier that the others have, and yield those that may be people.
 
-    A student without an address must keep their account, so a row is skipped only if it differs in more.
+    A student may lack an address, so a row is skipped only if it differs in more.
     """
     identified = [person for _, person in pairs if person.is_identified]
     shared = [
@@ -187,7 +189,8 @@ def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> 
             is_partial = has_full_names and " " not in person.name
             is_rare = count <= max(len(identified), _SUBHEADINGS)
             if is_rare and is_partial and layout and layout.has_other_data(row):
-                roster.skip(row, f"unlike the other rows, it has no {lacked}", "if it is a person, add one")
+                reason = f"unlike the other rows, it has no {lacked}"
+                roster.skip_in_doubt(row, person, reason, "if it is a person, add one")
                 continue
             if count <= len(identified):
                 text = f"{quote(person.name)} gets an account, but has no {lacked}, unlike the other rows"
@@ -302,11 +305,11 @@ def _check_person(person: Person, roster: Roster) -> None:
 
 
 def _check_code_page(people: Sequence[Person], code_page: str) -> Iterator[tuple[int, str]]:
-    """Reject a name with a symbol in it, and yield a warning if a word's letters fit no Western language."""
+    """Yield a warning if a word's letters fit no Western language. A name with a symbol already has one."""
     for person in sorted(people, key=lambda person: person.line):
-        text = f"in {code_page}, this name is {quote(person.name)}"
         if _SYMBOL_RE.search(person.name):
-            raise RosterError(person.line, f"{text}; the file has another encoding: open it, and {SAVE_AS}")
+            continue
+        text = f"in {code_page}, this name is {quote(person.name)}"
         words = [{*re.findall(r"[^\x00-\x7fªº]", word)} for word in re.findall(r"\w+", person.name.lower())]
         if not all(any(map(letters.issubset, _WESTERN_ALPHABETS)) for letters in words):
             yield person.line, f"{text}; if that is wrong, open the file, and {SAVE_AS}"
@@ -322,11 +325,14 @@ def _merge_duplicates(pairs: _Pairs, roster: Roster) -> None:
             _check_same(person, seen[found], IDENTIFIERS[found[0]])
             roster.skip(row, f"it repeats line {seen[found].line}")
         elif person.name and name in seen and not (keys and seen[name].is_identified):
-            text = f"{quote(person.name)} is also on line {seen[name].line}"
-            if keys or seen[name].is_identified:
+            other = seen[name]
+            if (person.email or person.login or other.email or other.login) and not (
+                person.spare or other.spare
+            ):
+                text = f"{quote(person.name)} is also on line {other.line}"
                 raise RosterError(person.line, f"{text}: delete one row, or give each an e-mail address")
             advice = "for two accounts, add their e-mail addresses or IDs"
-            roster.skip(row, f"this name is also on line {seen[name].line}", advice)
+            roster.skip_in_doubt(row, person, f"this name is also on line {other.line}", advice)
         else:
             seen |= dict.fromkeys([*keys, name], person)
             roster.people.append(person)

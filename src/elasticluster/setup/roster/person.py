@@ -7,7 +7,8 @@ import re
 from dataclasses import dataclass, field
 
 from elasticluster._util.parsing import quote
-from elasticluster.setup.roster.columns import fold
+from elasticluster.playbooks.roles.common.files.matching import digest
+from elasticluster.setup.roster.columns import EMAIL_RE, fold
 from elasticluster.setup.roster.table import Row
 
 IDENTIFIERS = {"email": "e-mail address", "login": "user name", "id": "ID"}
@@ -58,18 +59,27 @@ class Roster:
         warnings: a line and a message for each guess. Line 0 stands for the whole file.
         skipped: the text of each row without an account and the reason, by line.
         source: the encoding or sheet, if that was a choice.
+        traces: for each skipped row that may have an account already, the digests of its details.
     """
 
     people: list[Person] = field(default_factory=list)
     warnings: list[tuple[int, str]] = field(default_factory=list)
     skipped: dict[int, tuple[str, str]] = field(default_factory=dict)
     source: str = ""
+    traces: list[str] = field(default_factory=list)
 
     def skip(self, row: Row, reason: str, advice: str = "") -> None:
         """Note a row that gets no account. If it may be a person, pass `advice`, which makes it a warning."""
         self.skipped[row.line] = (row.text, reason)
         if advice:
             self.warnings.append((row.line, f"skipped {quote(row.text)}: {reason}; {advice}"))
+
+    def skip_in_doubt(self, row: Row, person: Person | None, reason: str, advice: str) -> None:
+        """Give a row no new account, but let it keep the one that it got when it was read differently."""
+        self.skip(row, reason, advice)
+        details = [person.name, person.login, person.id] if person else []
+        if digests := {digest(text) for text in (*details, *EMAIL_RE.findall(row.text)) if text}:
+            self.traces.append(" ".join(sorted(digests)))
 
 
 def build_person(row: Row, words: str, *, name: str, email: str, number: str, login: str = "") -> Person:

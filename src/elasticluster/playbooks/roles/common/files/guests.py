@@ -136,7 +136,7 @@ def recover_entries(
         }
         merge(entries, accounts, survey)
     current = sorted(name for name in entries if entries[name]["active"])
-    owners = guess_owners(people, current)
+    owners = guess_owners([person for person in people if "user" in person], current)
     for name in current:
         entries[name].update(select_details(owners.get(name, {})), active=name in owners)
     warnings = []
@@ -307,6 +307,7 @@ def list_match_warnings(
     matcher: Matcher, entries: dict[str, Entry], known: dict[str, Entry], added: dict[str, Entry]
 ) -> Iterator[str]:
     """Yield a warning for each person who may have got the wrong account."""
+    yield from matcher.held.values()
     unmatched = [name for name in entries if name not in known and has_details(entries[name])]
     for name, person in added.items():
         if advice := matcher.advise(person, unmatched):
@@ -345,8 +346,10 @@ def revoke(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     entries, guests = load(PEOPLE), list_accounts(cluster)
     if not (entries and guests):
         return {"changed": False}
-    known, _ = Matcher(entries, cluster).match(read_people(request))
-    guests["former"].update({name: guests["current"].pop(name) for name in guests["current"].keys() - known})
+    matcher = Matcher(entries, cluster)
+    known, _ = matcher.match(read_people(request))
+    removed = guests["current"].keys() - known.keys() - matcher.held.keys()
+    guests["former"].update({name: guests["current"].pop(name) for name in removed})
     return {"changed": save(ACCOUNTS, {"cluster": cluster, "guests": guests}, 0o644), "guests": guests}
 
 
@@ -373,8 +376,8 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     if returning := join(name for name in sorted(known) if entries[name]["cluster"] != cluster):
         notices.append(f"These guests keep their accounts and files from an earlier cluster: {returning}.")
     warnings += [*list_match_warnings(matcher, entries, known, added), *list_home_warnings(allocator, added)]
-    for entry in entries.values():
-        entry["active"] = False
+    for name, entry in entries.items():
+        entry["active"] = name in matcher.held
     for name, person in {**known, **added}.items():
         entries[name] = {
             **entries.get(name, {}),

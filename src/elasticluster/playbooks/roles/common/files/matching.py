@@ -19,6 +19,7 @@ from typing import Any, Dict  # noqa: UP035 - for an alias in Python 3.8
 Entry = Dict[str, Any]  # noqa: UP006
 
 IDENTIFIERS = ("login", "email", "id")
+SKIPPED = "skipped"  # the only key of a row that creates no account; it has the digests of the row's details
 ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for Windows-1252
 SIMILARITY = 0.8  # "Jon" resembles "John", but "Jane" does not
 
@@ -44,7 +45,7 @@ def is_reread(person: Entry, entry: Entry) -> bool:
     """Return whether an entry comes from the person's row, but from other columns or in another encoding."""
     name = person.get("name", "")
     is_garbled = entry.get("name") in list_misreadings(name)
-    if not (is_garbled or ("spare" in person and name == entry.get("name"))):
+    if not (is_garbled or ("spare" in person and name == entry.get("name", ""))):
         return False
     cells = {*person.get("spare", "").split(), *(digest(person[key]) for key in IDENTIFIERS if key in person)}
     known = {digest(entry[key]) for key in IDENTIFIERS if key in entry}
@@ -88,32 +89,67 @@ def guess_owners(people: list[Entry], names: Iterable[str]) -> dict[str, Entry]:
 
 
 class Matcher:
-    """Compares people with `entries`, which has the stored details of each account's owner."""
+    """Compares people with `entries`, which has the stored details of each account's owner.
+
+    Attributes:
+        held: after `match`, the accounts that stay as they are without one owner in the roster, and why.
+    """
 
     def __init__(self, entries: dict[str, Entry], cluster: str) -> None:
+        self.held: dict[str, str] = {}
         self._entries = entries
         self._words = {name: simplify(entry.get("name", "")) for name, entry in entries.items()}
         self._current = {name for name in entries if entries[name]["active"]}
         self._classmates = {name for name in self._current if entries[name]["cluster"] == cluster}
 
-    def match(self, people: list[Entry]) -> tuple[dict[str, Entry], list[Entry]]:
-        """Return the people who have an account by its name, and the others."""
+    def match(self, rows: list[Entry]) -> tuple[dict[str, Entry], list[Entry]]:
+        """Return the people who have an account by its name, and those who need one."""
+        people = [row for row in rows if SKIPPED not in row]
         known: dict[str, Entry] = {}
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
         for is_same in self._list_tests(people):
-            free = [name for name in self._entries if name not in known]
+            free = [name for name in self._entries if name not in known and name not in self.held]
             found = [(person, [name for name in free if is_same(person, name)]) for person in left]
             for person, names in found:
                 best = [name for name in names if name in self._current] or names
-                if best[1:] or (best and best[0] in known):
+                best = [name for name in best if share_identifier(person, self._entries[name])] or best
+                if len(best) == 1 and self._is_shared(best[0], found):
+                    self.held[best[0]] = (
+                        f"The account {best[0]} fits several rows of the roster, so it stays as it is, and "
+                        f"none of them gets a new one. To give each their own, enter {best[0]} in a "
+                        "`Username` column for the one who keeps it, and run `setup` again."
+                    )
+                elif best[1:] or (best and best[0] in known):
                     sys.exit(
                         f"common_guests: cannot tell who owns the account {' or '.join(best)}: add a column "
                         "`Username` to the roster, and enter the account of "
                         + person.get("name", person["user"])
                     )
-                known.update(dict.fromkeys(best, person))
+                else:
+                    known.update(dict.fromkeys(best, person))
             left = [person for person, names in found if not names]
+        self._hold_skipped(known, [{*row[SKIPPED].split()} for row in rows if SKIPPED in row])
         return known, left
+
+    def _is_shared(self, name: str, found: list[tuple[Entry, list[str]]]) -> bool:
+        """Return whether an account is that of namesakes whom an earlier release took for one person."""
+        rivals = [person for person, names in found if name in names]
+        were_alike = all(
+            "spare" in person or person.keys().isdisjoint(("login", "email")) for person in rivals
+        )
+        has_ids = all("spare" in person or "id" in person for person in rivals)
+        return name in self._classmates and len(rivals) > 1 and were_alike and has_ids
+
+    def _hold_skipped(self, known: dict[str, Entry], traces: list[set[str]]) -> None:
+        """Keep the accounts whose rows are still in the roster, although they no longer count as people."""
+        for name in sorted(self._classmates - known.keys() - self.held.keys()):
+            entry = self._entries[name]
+            details = {digest(entry[key]) for key in ("name", *IDENTIFIERS) if key in entry}
+            if details and any(details <= trace for trace in traces):
+                self.held[name] = (
+                    f"The account {name} stays open, although its row in the roster is skipped. If it is a "
+                    f"person's, enter {name} in a `Username` column. To lock it, delete the row."
+                )
 
     def is_doubtful(self, person: Entry, name: str) -> bool:
         """Return whether a matched person's details have changed enough to suggest someone else."""
@@ -148,7 +184,7 @@ class Matcher:
             )
 
         # This comes first, because the address in a student's entry may be a classmate's.
-        yield lambda person, name: name in current and is_reread(person, entries[name])
+        yield lambda person, name: name in current and "name" in person and is_reread(person, entries[name])
         yield has_same("login")
         # Someone who got a second account after a change of address can ask for the first, if it is free.
         yield (
@@ -186,6 +222,8 @@ class Matcher:
                 and agree(person, entries[name])
             )
         )
+        # Without a name, this comes last, because the account may be that of a tutor who is in the roster.
+        yield lambda person, name: name in self._classmates and is_reread(person, entries[name])
 
     def _may_return(self, person: Entry, name: str) -> bool:
         """Return whether a user name may unlock an account. If its owner is unknown, only a count's may."""

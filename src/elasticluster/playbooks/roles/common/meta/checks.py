@@ -30,7 +30,8 @@ def variable_warning(name: str, value: Any, cluster: Any) -> str:
 def _check_users(names: Iterable[str], cluster: Any) -> str:
     if cluster.users is None:
         return ""
-    guests = {guest["user"] for guest in cluster.variables[cluster.kind].get("common_guests") or ()}
+    entries = cluster.variables[cluster.kind].get("common_guests") or ()
+    guests = {entry["user"] for entry in entries if "user" in entry}
     unknown = [
         name
         for name in dict.fromkeys(_list_literals(names))
