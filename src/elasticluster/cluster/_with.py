@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING, cast
 
 from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cluster._block import Block
@@ -20,6 +21,9 @@ from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.engine.storage.scratch import is_below, is_temporary, list_scratch_mounts
 from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import ClusterRecord
+
+if TYPE_CHECKING:
+    from elasticluster.cluster._cluster import Cluster
 
 
 class ClusterKeptWarning(UserWarning):
@@ -105,4 +109,5 @@ def _check(handle: Handle, block: Block) -> Losses:
 def _may_link_to_temporary_files(handle: Handle, run: str) -> bool:
     from elasticluster.cluster._run.remote import Remote  # it imports the Cluster class
 
-    return not is_paused(handle.record) and Remote(handle.cluster, run).may_link_to_temporary_files()
+    cluster = cast("Cluster", handle.cluster)
+    return not is_paused(handle.record) and Remote(cluster, run).may_link_to_temporary_files()
