@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from elasticluster._node import NODE_PROGRAMS
-from elasticluster._util.remote import build_script_argv
+from elasticluster._util.remote import compress_script
 from elasticluster.setup.settings import PLAYBOOKS
 
 EXCLUDED = (
@@ -74,5 +74,5 @@ def test_scripts_load_with_only_the_standard_library(tmp_path):
     imports = re.findall(r"(?m)^from elasticluster\S+ import ", "".join(map(Path.read_text, SCRIPTS)))
     lines = [*(f"{line}*" for line in sorted(set(imports))), "import runpy, sys"]
     loader.write_text("\n".join([*lines, "for path in sys.argv[1:]: runpy.run_path(path)"]))
-    _, *arguments = build_script_argv(loader, SCRIPTS, isolated=False)
-    subprocess.run([os.environ.get("NODE_PYTHON", sys.executable), "-IS", *arguments], check=True)
+    loader.write_text(compress_script(loader))  # as an argument, it would be too long
+    subprocess.run([os.environ.get("NODE_PYTHON", sys.executable), "-IS", loader, *SCRIPTS], check=True)
