@@ -2,8 +2,9 @@
 
 import os
 
-from elasticluster._node.notify.disks import Disk, measure
+from elasticluster._node.notify.disks import Disk, list_disks, measure
 from elasticluster._node.notify.events import DiskWatcher, collect_mail
+from elasticluster.playbooks.roles.common.files.owners import list_mounts
 
 
 def test_filling_disk_is_reported_once_until_it_has_recovered_even_across_restarts(tmp_path):
@@ -30,6 +31,17 @@ def test_use_of_a_disk_counts_inodes_but_not_the_space_that_only_root_may_take()
         0.96,
         0.5,
     ]
+
+
+def test_mount_point_may_contain_any_kind_of_space(tmp_path, monkeypatch):
+    mount = tmp_path / "my data\u3000\u2028"
+    mount.mkdir()
+    escaped = str(mount).replace(" ", r"\040")
+    (tmp_path / "mounts").write_text(f"/dev/vdb {escaped} ext4 rw 0 0\n")
+    monkeypatch.setattr("elasticluster._node.notify.disks.MOUNTS", tmp_path / "mounts")
+    monkeypatch.setattr("elasticluster.playbooks.roles.common.files.owners.MOUNTS", tmp_path / "mounts")
+    assert [disk.mount for disk in list_disks()] == [str(mount)]
+    assert list_mounts() == {mount: "ext4"}
 
 
 def test_mail_of_many_jobs_becomes_one_message_and_links_are_not_followed(tmp_path):

@@ -36,8 +36,8 @@ def measure(mount: str, info: os.statvfs_result) -> Disk:
 def list_disks() -> Iterator[Disk]:
     """Yield each writable file system once, under its first mount point."""
     seen: set[int] = set()
-    for line in os.fsdecode(MOUNTS.read_bytes()).splitlines():
-        _, path, kind, options, *_ = line.split()
+    for line in os.fsdecode(MOUNTS.read_bytes()).split("\n")[:-1]:  # only some whitespace is escaped
+        _, path, kind, options, *_ = line.split(" ")
         mount = path.replace(r"\040", " ")
         if (
             (kind in TYPES or (kind, mount) == ("overlay", "/"))

@@ -107,7 +107,8 @@ def walk(tops: Iterable[File], skipped: set[Path]) -> Iterator[File]:
 
 def list_mounts() -> dict[Path, str]:
     """Return the type of each file system by its mount point."""
-    rows = (line.split() for line in MOUNTS.read_text(errors="replace").splitlines())
+    lines = MOUNTS.read_bytes().decode(errors="replace").split("\n")  # only some whitespace is escaped
+    rows = (line.split(" ") for line in lines if line)
     return {Path(re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), row[1])): row[2] for row in rows}
 
 
