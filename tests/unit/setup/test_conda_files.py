@@ -1,9 +1,13 @@
 """Environment files as people export them."""
 
 import json
+import subprocess
+from pathlib import Path
 
 import pytest
+import yaml
 
+from elasticluster import playbooks
 from elasticluster.playbooks.roles.common.files import conda_environment
 from elasticluster.playbooks.software.roles.conda.filter_plugins.conda_files import read_environment
 from elasticluster.setup.schema import SetupSchema
@@ -114,3 +118,16 @@ def test_package_installed_from_a_deleted_checkout_is_detected(tmp_path):
 
 def test_space_separated_macos_build_specs_are_rejected(check):
     assert check(dependencies=[entry.replace("=", " ") for entry in MAC_BUILDS])
+
+
+@pytest.mark.parametrize(
+    ("content", "is_kept"), [(None, False), ("# Written by ElastiCluster", False), ("#!/opt/my/python", True)]
+)
+def test_users_own_conda_command_is_recognized(tmp_path, content, is_kept):
+    role = Path(playbooks.__path__[0], "software/roles/conda")
+    tasks = yaml.safe_load((role / "tasks/install.yml").read_text())
+    (task,) = (task for task in tasks if task.get("register") == "conda_existing")
+    if content:
+        (tmp_path / "conda").write_text(content)
+    command = ["sh", "-c", task["elasticluster_script"]["cmd"], "sh", tmp_path / "conda"]
+    assert bool(subprocess.check_output(command)) == is_kept

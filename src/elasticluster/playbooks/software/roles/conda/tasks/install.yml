@@ -21,6 +21,14 @@
   register: conda_linked
   changed_when: conda_linked.stdout == "changed"
 
+- name: Look for a conda command that ElastiCluster has not installed
+  elasticluster_script:
+    cmd: '[ ! -e "$1" ] || grep -qs "Written by ElastiCluster" "$1" || echo found'
+    args: [/usr/local/bin/conda]
+  register: conda_existing
+  changed_when: false
+  when: conda_command | bool
+
 - name: Install the conda command
   ansible.builtin.include_tasks: command.yml
-  when: conda_command | bool
+  when: conda_command | bool and not conda_existing.stdout | default("")
