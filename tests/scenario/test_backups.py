@@ -81,6 +81,27 @@ def test_restore_needs_an_id_once_several_clusters_have_backups(world, servers):
 
 
 @pytest.mark.full
+def test_named_files_come_from_the_clusters_own_backups_if_it_has_any(world, servers):
+    world.ok("stop a --yes --backup")
+    world.ok("start a")
+    world.ok("backup a")
+    world.ok("restore a notes")
+    assert servers.restores[-1]["candidates"] == [*servers.bucket.snapshots][1:]
+
+
+@pytest.mark.full
+def test_restore_says_when_an_earlier_backup_may_have_more_files(world, servers):
+    world.ok("backup a")
+    assert "--from" not in world.run("restore a").output
+    servers.restored = 0
+    assert "backup a --list" in world.run("restore a project").output
+    servers.restored, servers.bucket.fault = 1, UNREADABLE
+    world.run("backup a")
+    output = world.run("restore a").output
+    assert ("is incomplete" in output, "backup a --list" in output) == (True, True)
+
+
+@pytest.mark.full
 @pytest.mark.parametrize("command", ["backup a", "restore a", "stop a --yes --backup"])
 def test_cluster_without_backups_is_rejected(world, command):
     world.ok("start a")

@@ -52,7 +52,7 @@ class Bucket:
     def list_snapshots(self):
         return [*self.snapshots.values()]
 
-    def back_up(self, paths, _excluded):
+    def back_up(self, paths, _excluded, _last_job_id):
         if self.fault == POWER_FAILURE:
             raise PowerFailure
         key, settings = f"{next(self._numbers):08x}", self._settings
@@ -78,7 +78,7 @@ class Servers:
 
     def __init__(self, world):
         self.bucket, self.sent, self.restores = Bucket(), [], []
-        self._world, self._instance = world, None
+        self._world, self._instance, self.restored = world, None, 1
         self.histories = defaultdict(lambda: schedule.History(installed=time.time()))
         patch, output = world._patch, ParamikoProber.output
         for module in (main, schedule):
@@ -90,6 +90,7 @@ class Servers:
         patch.setattr(main, "_run_service", lambda: schedule.run_backup(self._find_settings()))
         patch.setattr(schedule, "save_history", self._save_history)
         patch.setattr(schedule, "MANIFEST", world.directory / "backups/accounts.json")
+        patch.setattr(schedule, "read_last_job_id", int)
         patch.setattr(schedule, "describe_accounts", str)
         patch.setattr(schedule, "list_mounts", dict)
         patch.setattr(schedule, "require_volumes", bool)
@@ -123,7 +124,7 @@ class Servers:
         self._instance, verb = target.instance_id, command.argv[-1]
         if verb == "restore":
             self.restores.append(json.loads(command.stdin))
-            return {"backup": self.restores[-1]["candidates"][-1], "restored": 1}
+            return {"backup": self.restores[-1]["candidates"][-1], "restored": self.restored}
         actions = {"now": main.back_up_now, "status": main.describe_status, "list": main.list_snapshots}
         try:
             return actions[verb](self._find_settings())

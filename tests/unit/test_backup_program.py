@@ -1,14 +1,17 @@
 """Retention, the translation of owners, and moving restored files into place."""
 
+import contextlib
 import os
+from types import SimpleNamespace
 
 import pytest
 
-from elasticluster._node.backup import accounts, merge
+from elasticluster._node.backup import accounts, main, merge, restore, schedule
 from elasticluster._node.backup.accounts import Owners
 from elasticluster._node.backup.merge import Merge, open_directory
 from elasticluster._node.backup.repository import Snapshot
 from elasticluster._node.backup.schedule import DAY, HOUR, History, is_due, list_expired
+from elasticluster.playbooks.roles.elasticluster_job_ids.files import job_ids
 
 START = 1_800_000_000
 
@@ -115,3 +118,54 @@ def test_restore_replaces_only_what_it_may(tmp_path, monkeypatch, overwrite):
     kept = [os.path.relpath(path, home / "me") for path in job.kept]
     assert kept == ["directory", *["edited"] * (not overwrite), "link"]
     assert (job.restored, job.unchanged) == (2 + overwrite, 1)
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="changes a directory's owner")
+@pytest.mark.parametrize("overwrite", [False, True])
+def test_files_are_not_restored_into_a_directory_that_another_user_has_made(tmp_path, overwrite):
+    volume, source = tmp_path / "data", tmp_path / "source"
+    write(source, {"alice/results": "private"})
+    (volume / "alice").mkdir(parents=True)
+    os.chown(volume / "alice", 2002, 2002)
+    job = Merge(wanted=[volume], protected=[], skipped=[], overwrite=overwrite)
+    with open_directory(str(volume)) as directory:
+        job.move_contents(source, directory, volume)
+    assert (volume / "alice/results").exists() == overwrite
+    assert job.kept == [f"{volume}/alice/"] * (not overwrite)
+
+
+@pytest.mark.skipif(not os.path.isdir("/proc/self/fd"), reason="needs Linux")  # noqa: PTH112
+def test_restore_stays_in_its_private_directory_if_that_is_renamed(tmp_path):
+    with restore._stage(tmp_path) as tree:
+        (staging,) = tmp_path.iterdir()
+        staging.rename(tmp_path / "renamed")
+        write(staging, {"tree/theirs": ""})
+        write(tree, {"ours": ""})
+        assert [path.name for path in (tmp_path / "renamed/tree").iterdir()] == ["ours"]
+    assert [path.name for path in tmp_path.glob("*/tree/*")] == ["theirs"]
+
+
+@pytest.mark.skipif(not os.path.isdir("/proc/self/fd"), reason="needs Linux")  # noqa: PTH112
+def test_restore_deletes_only_what_interrupted_restores_have_left(tmp_path):
+    write(tmp_path, {f"{restore.STAGING}old/tree/file": "", f"{restore.STAGING}renamed/file": ""})
+    (tmp_path / f"{restore.STAGING}old").chmod(0o700)
+    with restore._stage(tmp_path):
+        pass
+    assert sorted(path.name for path in tmp_path.rglob("*")) == [f"{restore.STAGING}renamed", "file"]
+
+
+def test_new_cluster_continues_the_job_ids_of_the_backups(tmp_path, monkeypatch):
+    snapshots = [Snapshot("a", START, "lab", "old", [], True, last) for last in (15000, 10000)]  # noqa: FBT003
+    repository = SimpleNamespace(prepare=bool, list_snapshots=lambda: snapshots)
+    monkeypatch.setattr(schedule, "HOME", tmp_path)
+    monkeypatch.setattr(main, "SETTINGS", tmp_path / "settings/settings.json")
+    monkeypatch.setattr(main, "open_repository", lambda _: contextlib.nullcontext(repository))
+    monkeypatch.setattr(main, "run", lambda *_command, **_options: None)
+    monkeypatch.setattr(main, "save_history", bool)
+    names = ("cluster", "series", "login", "service", "path", "endpoint", "region", "notify_url")
+    main.install({**dict.fromkeys(names, "new"), "key": {"id": "key"}, "volumes": []})
+    monkeypatch.setattr(job_ids, "list_marker_places", lambda directory, _: [(directory, os.geteuid())])
+    controller = job_ids.Settings(str(tmp_path), [], "", str(tmp_path / "first"), "false", "", 0, 10**7)
+    monkeypatch.setattr(job_ids.Settings, "has_run", lambda _: False)
+    assert job_ids.choose(controller)["first"] == 15001
+    assert schedule.read_last_job_id() == 15000

@@ -108,6 +108,8 @@ class Restore(_BackupCommand):
         return 0
 
     def _describe(self, result: RestoreResult) -> Iterator[str]:
+        from elasticluster.cluster._backups import suggest_other_backup
+
         files = f"{result.restored} file{'' if result.restored == 1 else 's'}"
         yield f"Restored {files} from backup {result.backup}."
         if result.unchanged:
@@ -122,6 +124,10 @@ class Restore(_BackupCommand):
                 if self.params.overwrite
                 else "To replace them, add `--overwrite`. To get both versions, add `--to DIRECTORY`."
             )
+        if not result.is_complete:
+            yield "That backup is incomplete, because some files could not be read when it was made."
+        if not (result.restored and result.is_complete):
+            yield suggest_other_backup(self.params.cluster)
         if result.unclaimed:
             yield f"These owners have no account on this cluster: {', '.join(result.unclaimed)}."
             yield "To give them their files, add them with these UIDs to `common_users`, and run `setup`."

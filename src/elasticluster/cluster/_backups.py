@@ -6,7 +6,7 @@ import json
 import os
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
 from elasticluster._util.hints import CommandLine
@@ -63,6 +63,7 @@ class RestoreResult:
         kept_paths: the first twenty of those.
         moved: the new path of each home directory that has another name on this cluster, by its old path.
         unclaimed: the owners who have no account on this cluster, with their UIDs.
+        is_complete: False if the backup lacks some files that could not be read when it was made.
     """
 
     backup: Line
@@ -72,6 +73,7 @@ class RestoreResult:
     kept_paths: tuple[Line, ...] = ()
     moved: Mapping[Line, Line] = field(default_factory=dict)
     unclaimed: tuple[Line, ...] = ()
+    is_complete: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,13 +95,15 @@ def find_server(handle: Handle) -> str:
     return node.name
 
 
-def _ask(handle: Handle, kind: type[T], verb: str, action: str, request: object = None) -> T:
+def _ask(
+    handle: Handle, kind: type[T], verb: str, action: str, request: object = None, *, hint: str = ""
+) -> T:
     node, timeout = find_server(handle), _LIST_TIMEOUT if verb == "list" else _TIMEOUT
     command = build_backup_command(verb, json.dumps(request).encode() if request else b"")
     try:
         output = use_node(handle, node, lambda target: handle.runner.output(target, command, timeout))
     except CommandFailedError as error:
-        raise ClusterError(f"Could not {action} on {node}: {error.reason.rstrip('.')}.") from error
+        raise ClusterError(f"Could not {action} on {node}: {error.reason.rstrip('.')}.", hint=hint) from error
     return decode_reply(kind, output, node=node, request=f"the request to {action}")
 
 
@@ -126,9 +130,17 @@ def restore(
         raise UsageError(
             "A restore into a new directory overwrites nothing: use only one of the two options."
         )
-    candidates = _select(handle.name, list_backups(handle), backup)
+    backups = list_backups(handle)
+    own = [item for item in backups if item.is_own and names and not backup]
+    candidates = _select(handle.name, own or backups, backup)
     request = {"paths": names, "candidates": candidates, "to": target, "overwrite": overwrite}
-    return _ask(handle, RestoreResult, "restore", "restore the files", request)
+    hint = suggest_other_backup(handle.name) if names and len(candidates) < len(backups) else ""
+    result = _ask(handle, RestoreResult, "restore", "restore the files", request, hint=hint)
+    return replace(result, is_complete=all(item.is_complete for item in backups if item.id == result.backup))
+
+
+def suggest_other_backup(name: str) -> str:
+    return f"To use another backup, add `--from ID`. To list them: {CommandLine('backup', name, '--list')}"
 
 
 def _select(name: str, backups: Sequence[Backup], wanted: str | None) -> list[str]:

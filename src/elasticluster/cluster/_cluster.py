@@ -732,7 +732,7 @@ class Cluster(DictAccessMixin):
 
         Args:
             paths: absolute, or relative to the login user's home directory. Without any, all is restored.
-            backup: a backup's ID. The default is the latest backup that has the paths.
+            backup: a backup's ID. The default is the latest that has the paths, preferably this cluster's.
             to: a new directory on the cluster, to restore the files into instead of their original places.
             overwrite: replace existing files with those in the backup.
 

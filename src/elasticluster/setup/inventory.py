@@ -223,8 +223,8 @@ def _describe_cluster(
             *list_fabric_systems(job.cluster, groups),
             *list_storage_systems(job.cluster),
             *list_spot_systems(job.cluster, settings),
+            *list_backup_systems(job.cluster),  # before a scheduler chooses its first job ID
             *(_describe_system(system, groups) for system in systems),
-            *list_backup_systems(job.cluster),
         ],
         "storage": describe_storage(job),
         "login_kind": login.kind if (login := login_node(job.cluster)) else "",

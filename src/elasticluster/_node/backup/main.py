@@ -27,7 +27,14 @@ from elasticluster._node.backup.repository import (
     write_file,
 )
 from elasticluster._node.backup.restore import restore
-from elasticluster._node.backup.schedule import History, is_due, load_history, run_backup, save_history
+from elasticluster._node.backup.schedule import (
+    History,
+    is_due,
+    load_history,
+    reserve_job_ids,
+    run_backup,
+    save_history,
+)
 from elasticluster.playbooks.nodelib import output, report, run
 
 SERVICE = "elasticluster-backup.service"
@@ -54,6 +61,7 @@ def install(request: dict[str, Any]) -> None:
     if is_new or (old and old.bucket != new.bucket):
         with open_repository(new) as repository:
             repository.prepare()
+            reserve_job_ids(repository.list_snapshots())
     if is_new:
         run("systemctl", "stop", SERVICE, timeout=120)
         save_history(History(installed=time.time()))

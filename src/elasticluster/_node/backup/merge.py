@@ -140,8 +140,9 @@ class Merge:
             return self._rename(source, directory, path.name)
         if stat.S_ISDIR(ours.st_mode) and stat.S_ISDIR(theirs.st_mode):
             with open_directory(path.name, directory) as child:
-                self._merge_access(source, child, path)
-                return self.move_contents(source, child, path)
+                if self._merge_access(source, child, path):
+                    self.move_contents(source, child, path)
+                return None
         is_file = not (stat.S_ISDIR(ours.st_mode) or stat.S_ISDIR(theirs.st_mode))
         is_same = is_file and _describe_access(ours) == _describe_access(theirs)
         if is_same and _has_same_contents(source, directory, path.name):
@@ -164,22 +165,21 @@ class Merge:
     def _may_replace(self, path: Path) -> bool:
         return self._overwrite and self._is_wanted(path)
 
-    def _merge_access(self, source: Path, directory: int, path: Path) -> None:
-        ours, acls = source.lstat(), _read_acls(source)
-        is_same = (_describe_access(ours), acls) == (
-            _describe_access(os.fstat(directory)),
-            _read_acls(directory),
-        )
+    def _merge_access(self, source: Path, directory: int, path: Path) -> bool:
+        """Return False if the directory remains another user's, who must not get the files."""
+        ours, theirs, acls = source.lstat(), os.fstat(directory), _read_acls(source)
+        is_same = (_describe_access(ours), acls) == (_describe_access(theirs), _read_acls(directory))
         if is_same or not self._is_wanted(path):
-            return
+            return True
         if not (self._overwrite or _is_unused(directory, path)):
             self.kept.append(f"{path}/")
-            return
+            return theirs.st_uid in (ours.st_uid, 0)
         os.fchown(directory, ours.st_uid, ours.st_gid)
         remove_acls(directory)
         for name, acl in acls.items():
             os.setxattr(directory, name, acl)
         os.fchmod(directory, stat.S_IMODE(ours.st_mode))
+        return True
 
 
 def _is_from_skeleton(directory: int, path: Path) -> bool:

@@ -79,6 +79,7 @@ class Snapshot(NamedTuple):
     series: str
     paths: list[str]
     is_complete: bool
+    last_job_id: int = 0  # the highest that the names of its files may contain
 
 
 def write_file(path: Path, text: str) -> None:
@@ -140,7 +141,6 @@ class Repository:
         self.require_privacy()
         if not self._run_rclone("lsf", f"{self._remote}/keys/"):
             self._run_restic("init")
-        self.list_snapshots()
 
     def require_privacy(self) -> None:
         if not probe(self._settings.bucket._replace(access="public", key={}), write=False):
@@ -157,13 +157,21 @@ class Repository:
             if "cluster" in tags:
                 paths = [path for path in item["paths"] if STATE not in Path(path).parents]
                 details = (tags["cluster"], item["hostname"], paths, INCOMPLETE not in tags)
-                snapshots.append((item["time"], Snapshot(item["id"][:8], parse_time(item["time"]), *details)))
+                last_job_id = int(tags.get("last-job-id", 0))
+                snapshot = Snapshot(item["id"][:8], parse_time(item["time"]), *details, last_job_id)
+                snapshots.append((item["time"], snapshot))
         return [snapshot for _, snapshot in sorted(snapshots, key=lambda pair: (pair[1].time, pair[0]))]
 
-    def back_up(self, paths: Sequence[str], excluded: Sequence[str]) -> tuple[str, list[str]]:
+    def back_up(
+        self, paths: Sequence[str], excluded: Sequence[str], last_job_id: int
+    ) -> tuple[str, list[str]]:
         """Return the new snapshot's ID, and an error for each file that it lacks. `excluded` has patterns."""
         labels = (f"--host={self._settings.series}", f"--tag=cluster={self._settings.cluster}")
-        options = (*labels, *(f"--exclude={pattern}" for pattern in excluded))
+        options = (
+            *labels,
+            f"--tag=last-job-id={last_job_id}",
+            *(f"--exclude={pattern}" for pattern in excluded),
+        )
         result = self._run_with_lock("backup", *options, *paths)
         saved = re.search(r"(?m)^snapshot (\w{8})\w* saved", result.stdout)
         if not saved or result.returncode not in (0, _UNREADABLE_FILES):
@@ -176,12 +184,11 @@ class Repository:
     def mark_incomplete(self, snapshot: str) -> None:
         self._run_with_lock("tag", f"--add={INCOMPLETE}", snapshot)
 
-    def forget(self, snapshots: Sequence[str]) -> bool:
-        """Delete snapshots and their data. Return False if another process is using the repository."""
+    def forget(self, snapshots: Sequence[str]) -> None:
+        """Delete snapshots and their data, unless another process is using the repository."""
         result = self._run_with_lock("forget", "--prune", *snapshots)
         if result.returncode and "already locked" not in result.stderr:
             raise self._explain("forget", result)
-        return not result.returncode
 
     def remove_stale_locks(self) -> None:
         """Remove the expired locks, and that of this node's last process, which must have ended.

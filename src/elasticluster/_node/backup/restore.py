@@ -67,30 +67,43 @@ def _find_root(path: Path, roots: Sequence[Path]) -> Path | None:
 
 
 @contextlib.contextmanager
+def _use_staging(directory: Path) -> Iterator[Path]:
+    """Yield the path for a tree in a private directory, and delete both afterwards.
+
+    The path goes through a descriptor, because users who may write to a volume could replace the directory.
+    """
+    with open_directory(str(directory)) as descriptor:
+        status = os.fstat(descriptor)
+        if status.st_uid != os.geteuid() or status.st_mode & 0o077:
+            raise BackupError(f"{directory.parent} does not let root create a private directory")
+        remove_acls(descriptor)  # the restored files would inherit them
+        tree = Path(f"/proc/{os.getpid()}/fd/{descriptor}/tree")
+        try:
+            yield tree
+        finally:
+            shutil.rmtree(tree, ignore_errors=True)
+            with contextlib.suppress(OSError):
+                directory.rmdir()
+
+
+@contextlib.contextmanager
 def _stage(root: Path) -> Iterator[Path]:
     """Yield an empty private directory on a file system, and delete those of interrupted restores."""
     for leftover in root.glob(f"{STAGING}*"):
-        if leftover.lstat().st_uid == os.geteuid() and not leftover.is_symlink():
-            shutil.rmtree(leftover)
-    with tempfile.TemporaryDirectory(prefix=STAGING, dir=root) as directory:
-        remove_acls(Path(directory))  # the restored files would inherit them
-        tree = Path(directory, "tree")
+        with contextlib.suppress(OSError, BackupError), _use_staging(leftover):
+            pass
+    with _use_staging(Path(tempfile.mkdtemp(prefix=STAGING, dir=root))) as tree:
         tree.mkdir()
         yield tree
 
 
 def choose_snapshot(repository: Repository, candidates: Sequence[str], paths: Sequence[Path]) -> Snapshot:
     """Return the newest of the candidates that has all the paths."""
-    snapshots = [snapshot for snapshot in repository.list_snapshots() if snapshot.id in candidates]
-    missing = None
-    for snapshot in reversed(snapshots):
-        missing = next((path for path in paths if not repository.contains(snapshot.id, str(path))), None)
-        if missing is None:
+    for snapshot in reversed(repository.list_snapshots()):
+        if snapshot.id in candidates and all(repository.contains(snapshot.id, str(path)) for path in paths):
             return snapshot
-    if missing is None:
-        raise BackupError("the backup has just expired")
-    subject = f"backup {snapshots[0].id} does not have" if len(snapshots) == 1 else "no backup has"
-    raise BackupError(f"{subject} {' and '.join(map(str, paths)) if snapshots[1:] else missing}")
+    searched = f"backup {candidates[0]}" if len(candidates) == 1 else f"any of {len(candidates)} backups"
+    raise BackupError(f"did not find {' together with '.join(map(str, paths)) or 'files'} in {searched}")
 
 
 def restore(settings: Settings, request: dict[str, Any]) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import logging
 import time
@@ -22,7 +23,8 @@ from elasticluster._node.backup.repository import (
 )
 from elasticluster._node.backup.restore import STAGING, is_restoring, require_volumes
 from elasticluster._node.notify.sender import build_payload, deliver
-from elasticluster.playbooks.roles.common.files.owners import list_mounts
+from elasticluster.playbooks.roles.common.files.owners import HOME, list_mounts
+from elasticluster.playbooks.roles.elasticluster_job_ids.files.job_ids import MARKER, MARKER_RE
 
 HISTORY = STATE / "history.json"
 HOUR, DAY = 3600, 86400
@@ -88,6 +90,20 @@ def list_expired(snapshots: Sequence[Snapshot], series: str, last_good: str) -> 
     return [snapshot.id for snapshot in own if snapshot not in kept and snapshot.id != last_good]
 
 
+def read_last_job_id() -> int:
+    """Return the highest job ID that a scheduler has reserved in /home, or 0."""
+    markers = (MARKER_RE.fullmatch(path.name) for path in HOME.glob(f"{MARKER}*"))
+    return max((int(marker[1]) for marker in markers if marker), default=0)
+
+
+def reserve_job_ids(snapshots: Sequence[Snapshot]) -> None:
+    """Make a scheduler that has yet to start skip the IDs that may name restored files."""
+    last = max((snapshot.last_job_id for snapshot in snapshots), default=0)
+    if last > read_last_job_id():
+        with contextlib.suppress(OSError):  # a file server may not let root write
+            (HOME / f"{MARKER}{last}").touch(exist_ok=False)
+
+
 def run_backup(settings: Settings) -> None:
     """Make one backup, and record its outcome. systemd ensures that only one runs at a time."""
     history = load_history()
@@ -122,7 +138,7 @@ def _take_snapshot(settings: Settings, repository: Repository) -> tuple[str, lis
     accounts = json.dumps(describe_accounts(settings.login))
     if not MANIFEST.exists() or MANIFEST.read_text() != accounts:
         write_file(MANIFEST, accounts)
-    return repository.back_up([*map(str, roots), str(MANIFEST)], excluded)
+    return repository.back_up([*map(str, roots), str(MANIFEST)], excluded, read_last_job_id())
 
 
 def _expire(settings: Settings, repository: Repository, last_good: str) -> None:
