@@ -27,8 +27,10 @@
       - "{{ slurm_state }}/clustername"
       - "{{ slurm_database }}"
       - "{{ slurm_name }}"
-      - "{{ ([slurm_account, elasticluster.nodes[slurm_master].image_user] + slurm_users + slurm_guests) | unique }}"
+      - "{{ ([slurm_account, elasticluster.nodes[slurm_master].image_user] + slurm_users + slurm_limited_users + slurm_guests) | unique }}"
   vars:
+    # With limits, Slurm rejects the jobs of users who are not registered.
+    slurm_limited_users: "{{ common_users | default({}) | list if slurm_user_limits else [] }}"
     slurm_guests: "{{ common_assigned.guests.current | default({}) | list }}"
   register: slurm_registered
   changed_when: "'changed' in slurm_registered.stdout_lines"
