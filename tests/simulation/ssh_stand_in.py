@@ -16,6 +16,7 @@ import zlib
 from binascii import a2b_base64
 
 MARKER = "--elasticluster-output--"
+STEP_MARKER = "--elasticluster-step--"
 BECOME = "BECOME-SUCCESS-"
 IS_CONTAINER = sys.argv[1] == "container"
 NODE = next(word.partition("=")[2] for word in sys.argv if word.startswith("HostKeyAlias="))
@@ -83,8 +84,17 @@ def answer_program(program, words):
     return ""
 
 
+def answer_step(program):
+    modules = program.count('"_ansible_check_mode": ')  # each module gets this argument
+    return "\n".join([to_json({"changed": True})] * modules) or answer_script(program)
+
+
 def answer(command):
     stdin = "" if sys.stdin.isatty() else sys.stdin.read()
+    if STEP_MARKER in stdin:
+        programs = stdin.split(f"echo {STEP_MARKER} >&2")[:-1]
+        output = "".join(f"{answer_step(program)}\n{STEP_MARKER}0\n" for program in programs)
+        return f"{MARKER}\n{output}{MARKER}"
     if "base64 -d" in command:
         script = a2b_base64(max(command.replace("'", " ").split(), key=len)).decode()
         return f"{MARKER}\n{answer_script(script)}\n{MARKER}"

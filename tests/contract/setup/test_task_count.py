@@ -13,7 +13,7 @@ pytestmark = pytest.mark.integration
 
 @pytest.mark.parametrize(
     ("containers", "max_tasks", "max_ssh_calls"),
-    [(True, 31, 5), (False, 53, 12)],
+    [(True, 31, 3), (False, 53, 8)],
     ids=["container", "machine"],
 )
 def test_worker_setup_does_not_exceed_the_task_and_ssh_call_limits(
@@ -41,7 +41,7 @@ def test_access_is_revoked_before_packages_are_installed(tmp_path, monkeypatch):
     start_simulated(tmp_path, 1, events.append, containers=False)
     done = [event for event in events if isinstance(event, TaskDone) and event.node == "compute001"]
     tasks = [event.task for event in done if event.status in (TaskStatus.OK, TaskStatus.CHANGED)]
-    steps = ("Lock removed users", "SSH trust", "systemd-logind")
+    steps = ("configure SSH", "Lock removed users", "Override the image's defaults")
     positions = [next(number for number, task in enumerate(tasks) if step in task) for step in steps]
     assert positions == sorted(positions)
     assert "Lock removed" in next(e.task for e in done if "Lock removed" in e.task or "packages" in e.task)
