@@ -67,6 +67,19 @@ def test_slurm_job_may_spread_across_nodes_unless_it_requests_a_node_count(
     assert [shape[key] for key in ("nodes", "cpus", "memory_mb", "spread")] == expected
 
 
+@pytest.mark.parametrize(
+    ("state", "reason", "expected"),
+    [
+        ("DOWN+REBOOT_ISSUED+NOT_RESPONDING", "Reboot issued [slurm@1700000000]", "drained"),
+        ("DOWN+NOT_RESPONDING", "reboot timed out [slurm@1700000900]", "down"),
+    ],
+)
+def test_rebooting_slurm_worker_is_not_lost_until_it_times_out(
+    state: str, reason: str, expected: str
+) -> None:
+    assert load("slurm/files/demand.py")["get_state"]({"State": state, "Reason": reason}) == expected
+
+
 @pytest.mark.parametrize(("name", "value"), [("num_proc", "8"), ("virtual_free", "4G"), ("mem_total", "4g")])
 def test_grid_engine_jobs_are_matched_to_node_kinds_by_their_resource_requests(name: str, value: str) -> None:
     job = ET.Element("job_list")

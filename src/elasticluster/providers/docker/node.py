@@ -35,6 +35,22 @@ _INIT = (
     "umount -R /sys/fs/cgroup; mount -t cgroup2 cgroup2 /sys/fs/cgroup && exec /sbin/init"
 )
 
+_REBOOT_SCRIPT = "usr/lib/elasticluster/reboot.sh"
+_REBOOT_UNIT = f"""\
+# Written by ElastiCluster: do not edit here. Unlike systemd's own unit, this does not unmount /home.
+[Unit]
+Description=Reboot inside the container
+DefaultDependencies=no
+Requires=shutdown.target final.target
+After=shutdown.target final.target
+SuccessAction=reboot-force
+FailureAction=reboot-force
+
+[Service]
+Type=oneshot
+ExecStart=/{_REBOOT_SCRIPT} prepare
+"""
+
 _CAPABILITIES = [
     "SYS_ADMIN",  # the mounts above, systemd's own mounts, FUSE
     "NET_ADMIN",
@@ -118,6 +134,13 @@ def pack_first_boot_files(instance_id: str, name: str, request: InstanceRequest)
     if script.strip():
         files["userdata"] = (script if script.startswith("#!") else f"#!/bin/sh\n{script}\n", 0o700)
     return archive({f"{_CONF_DIR}/{name}": file for name, file in files.items()})
+
+
+def pack_reboot_files() -> bytes:
+    """Return a tar archive of the files that let a node reboot, to be extracted at ``/``."""
+    script = Path(__file__).with_name("reboot.sh").read_text(encoding="utf-8")
+    unit = "etc/systemd/system/systemd-reboot.service"
+    return archive({_REBOOT_SCRIPT: (script, 0o755), unit: (_REBOOT_UNIT, 0o644)})
 
 
 def bridge_options(system: Path = Path("/")) -> dict[str, str]:

@@ -309,6 +309,7 @@ class DockerProvider(CommonCloudProvider):
                 return container
             try:
                 api.put_archive(container.id, "/", node.pack_first_boot_files(container.id, name, request))
+                api.put_archive(container.id, "/", node.pack_reboot_files())
                 api.start(container.id)
             except BaseException:
                 call_ignoring_not_found(api.remove_container, container.id, v=True, force=True)
@@ -332,6 +333,7 @@ class DockerProvider(CommonCloudProvider):
             if api.inspect_container(instance_id)["State"]["Paused"]:  # frozen by `docker pause`
                 api.unpause(instance_id)
             else:
+                api.put_archive(instance_id, "/", node.pack_reboot_files())  # missing before release 2.2
                 api.start(instance_id)
 
     def _to_machine(self, summary: Mapping[str, Any]) -> Machine:

@@ -101,6 +101,8 @@ def get_state(node: Fields) -> str:
     if re.search("DRAIN|FAIL|^DOWN", state):
         if node["Reason"].startswith(LEAVING):
             return "closed"
+        if "REBOOT_ISSUED" in state:  # Slurm clears this if the node is not back within ResumeTimeout
+            return "drained"
         return "down" if FAULT_RE.match(node["Reason"]) else "drained"
     if re.search("MAINT|RESERVED|REBOOT|POWER", state):
         return "drained"

@@ -85,8 +85,11 @@ def detect_hardware() -> dict[str, int]:
 def detect_boot_time() -> int:
     """Return the node's boot time, in seconds since the epoch.
 
-    The start time of PID 1 is used, because a container reports its host's uptime.
+    The start time of PID 1 is used, because a container reports its host's uptime. A container that
+    has rebooted keeps its PID 1, but leaves a file.
     """
+    with contextlib.suppress(FileNotFoundError):
+        return int(Path("/run/elasticluster-rebooted").stat().st_mtime)
     ticks = int(Path("/proc/1/stat").read_text().rpartition(")")[2].split()[19])
     return int(time.time() - time.clock_gettime(time.CLOCK_BOOTTIME) + ticks / os.sysconf("SC_CLK_TCK"))
 
