@@ -19,10 +19,11 @@ from elasticluster.setup.inventory import group_members
 from elasticluster.setup.members import list_stored_data
 from elasticluster.setup.settings import PLAYBOOKS, Settings
 from elasticluster.setup.systems import System
+from elasticluster.setup.updates import describe_updates
 
 T = TypeVar("T")
 
-_DISKS = "disk space"
+_DISKS, _UPDATES = "disk space", "pending updates"
 _MAX_QUERIES = 8  # sshd on a gateway drops logins beyond ten at once
 _UNKNOWN = Worker(state="missing", usable=False, reason="not registered with the controller")
 
@@ -71,7 +72,7 @@ class _SchedulerStatus(_Status):
 
 
 def query_statuses(settings: Settings, cluster: ClusterRecord, run_remote: Ask) -> tuple[SystemStatus, ...]:
-    """Return the status of the cluster's systems, and report any full disks.
+    """Return the status of the cluster's systems, and report any full disks and pending updates.
 
     Each system that has a status script is queried by running the script on its controller.
     """
@@ -81,12 +82,23 @@ def query_statuses(settings: Settings, cluster: ClusterRecord, run_remote: Ask) 
         for system in settings.systems
         if system.status_program
     ]
-    data_nodes = sorted({node for data in list_stored_data(settings, cluster) for node in data.nodes})
-    queries += [partial(_query_disks, node, run_remote) for node in data_nodes]
+    data_nodes = [node for data in list_stored_data(settings, cluster) for node in data.nodes]
+    queries += [partial(_query_disks, node, run_remote) for node in sorted(set(data_nodes))]
+    # Nodes are updated together, so the first one, which has /home or a controller, stands for all.
+    queries += [partial(_query_updates, cluster, node, run_remote) for node in data_nodes[:1]]
     statuses = run_all(lambda query: query(), queries, _MAX_QUERIES)
     full = tuple(problem for status in statuses if status.name == _DISKS for problem in status.problems)
     disks = [SystemStatus(name=_DISKS, kind="storage", problems=full)] if full else []
-    return (*(status for status in statuses if status.name != _DISKS), *disks)
+    updates = [status for status in statuses if status.name == _UPDATES and status.notes]
+    return (*(status for status in statuses if status.name not in (_DISKS, _UPDATES)), *disks, *updates)
+
+
+def _query_updates(cluster: ClusterRecord, node: str, run_remote: Ask) -> SystemStatus:
+    try:
+        lines = run_script(run_remote, node, PLAYBOOKS / "roles/common/files/pending-updates.sh").splitlines()
+    except ReadinessError:  # an unreachable node is reported elsewhere
+        lines = []
+    return SystemStatus(name=_UPDATES, kind="monitoring", notes=tuple(describe_updates(cluster, node, lines)))
 
 
 def _query_disks(node: str, run_remote: Ask) -> SystemStatus:

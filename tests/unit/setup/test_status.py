@@ -35,7 +35,7 @@ def test_controller_is_queried_once_for_all_workers(job: SetupJob) -> None:
             partitions=(Partition(name="main", state="up", running=2),),
         ),
     )
-    assert asked == [("frontend001", ANY)] * 2  # the status and the disks
+    assert asked == [("frontend001", ANY)] * 3  # the status, the disks and the updates
 
 
 def test_status_contains_the_connection_error_if_the_controller_is_unreachable(job: SetupJob) -> None:
@@ -87,3 +87,13 @@ def test_full_disks_are_reported_for_every_data_node(job: SetupJob) -> None:
     settings = Settings(groups={"compute": ("glusterfs_server",)})
     disks = query_statuses(settings, job.cluster, lambda _node, _command: "full /srv is full")[-1]
     assert disks.problems == ("/srv is full on compute001", "/srv is full on compute002")
+
+
+def test_pending_updates_are_notes_with_the_commands_that_install_them(job: SetupJob) -> None:
+    report = "security libssl3\nsecurity openssl\nstale\nreboot\n"
+    updates = query_statuses(SETTINGS, job.cluster, lambda _node, _command: report)[-1]
+    security, reboot = updates.notes
+    assert not updates.problems
+    assert "frontend001 has pending security updates (libssl3, openssl)" in security
+    assert f"config set {job.cluster.template} global_var_common_update_id=" in security
+    assert f"pause {job.cluster.name}" in reboot
