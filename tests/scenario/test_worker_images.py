@@ -245,6 +245,16 @@ def test_start_says_that_a_failed_node_prevents_the_build(lab):
         assert "its own software. A node could not be created" in lab.world.run("start a").output
 
 
+def test_each_update_replaces_the_image_once(lab):
+    lab.ok("start a")
+    (old,) = lab.images
+    lab.template["global_var_common_update_id"] = "2027-01-15"
+    lab.ok("setup a")
+    (new,) = lab.images
+    lab.ok("setup a")
+    assert old != new == lab.add_worker()
+
+
 def test_failed_edit_keeps_the_image_that_works(lab):
     lab.ok("start a")
     (image,) = lab.images

@@ -12,6 +12,12 @@
         name: common
         tasks_from: install
 
+    - name: Upgrade installed packages
+      ansible.builtin.include_role:
+        name: common
+        tasks_from: packages-upgrade
+      when: common_upgrade_packages | bool or common_update_id | string != ""
+
     - name: Install each system on its nodes
       ansible.builtin.include_tasks: tasks/system.yml
       loop: "{{ elasticluster.systems }}"

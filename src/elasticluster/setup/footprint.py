@@ -68,6 +68,7 @@ _LIMIT_FILES = {
     "disk": (),  # stopping its service, which `_BASE` includes, removes the quotas
 }
 _LASTING_CHANGES = {
+    "common_update_id": "packages: all upgraded",
     "common_upgrade_packages": "packages: all upgraded",
     "common_reboot": "reboot: if a new kernel is installed",
     "common_reserve_ids": "locked placeholder accounts for files without an owner, not removed afterwards",

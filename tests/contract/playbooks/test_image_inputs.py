@@ -19,7 +19,7 @@ COMMON = load_image_inputs(ROLES / "common")
 INSTALL_NOTHING = {
     "common_proxy_url",  # every setup rewrites it
     "common_reboot",  # only named in a message
-    "common_upgrade_packages",  # likewise
+    "common_upgrade_packages",  # every setup upgrades the node itself
     "common_ssh_password_auth",  # its step is skipped in an image
     "common_user_keys",  # likewise
     "slurm_conf",  # only passed to the script that measures the hardware

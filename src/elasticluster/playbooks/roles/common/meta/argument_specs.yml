@@ -160,10 +160,16 @@ argument_specs:
         description:
           - Mirror for the HTCondor, GlusterFS and NVIDIA repositories. C(https://HOST/PATH) becomes C(MIRROR/HOST/PATH).
           - Signing keys come from it too, so use HTTPS or a trusted network.
+      common_update_id:
+        type: str
+        default: ""
+        description:
+          - Any text, such as a date. Whenever it changes, the next setup upgrades the distribution's packages and JupyterHub,
+            and existing images become outdated.
       common_upgrade_packages:
         type: bool
         default: false
-        description: Whether to upgrade all installed packages on every setup.
+        description: Whether to upgrade the distribution's packages and JupyterHub on every setup.
       common_reboot:
         type: bool
         default: false

@@ -10,6 +10,7 @@ variables:
   - common_resolver
   - common_security_mirror
   - common_shared_home
+  - common_update_id
   - common_vendor_mirror
 package_lists: [common_packages]
 files:

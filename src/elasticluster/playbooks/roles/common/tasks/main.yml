@@ -13,7 +13,7 @@
 
 - name: Upgrade packages and reboot if requested
   ansible.builtin.include_tasks: upgrade.yml
-  when: common_is_new and (common_upgrade_packages | bool or common_reboot | bool)
+  when: common_is_new and (common_upgrade_packages | bool or common_update_id | string != "" or common_reboot | bool)
 
 - name: Set up names, file systems and users
   ansible.builtin.include_tasks: shared.yml

@@ -1,27 +1,6 @@
 ---
-- name: Upgrade installed packages (apt) # package scripts may restart running services
-  ansible.builtin.apt:
-    upgrade: full
-    update_cache: true
-    lock_timeout: 300
-    dpkg_options: "{{ common_dpkg_options }}"
-  when: common_upgrade_packages and common_system.family == "debian"
-  register: common_apt
-  retries: 2
-  delay: 5
-  until: common_apt is succeeded
-
-- name: Upgrade installed packages (dnf)
-  ansible.builtin.dnf:
-    name: "*"
-    state: latest
-    update_only: true
-    lock_timeout: 300
-  when: common_upgrade_packages and common_system.family == "redhat"
-  register: common_dnf
-  retries: 2
-  delay: 5
-  until: common_dnf is succeeded
+- name: Upgrade installed packages
+  ansible.builtin.import_tasks: packages-upgrade.yml
 
 # Reboot only during the first setup; after that, the node may be in use.
 - name: Find kernels installed since the last boot

@@ -84,6 +84,8 @@ common_mount_helpers: >-
      + (["cifs-utils"] if common_mount_credentials else []) }}
 
 common_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
+common_update_file: /var/lib/elasticluster-update-id # part of an image, whose nodes then need no upgrade
+common_is_outdated: "{{ common_upgrade_packages | bool or common_update.stdout | default('') == 'due' }}"
 common_first_steps: >-
   {{ (["revoke.yml"] if common_system.accounts | default(false) else []) + ([] if common_system.container else ["machine.yml"]) }}
 common_needs_login_tools: >-

@@ -5,6 +5,13 @@
     - jupyterhub_is_hub
     - jupyterhub_is_due
 
+- name: Upgrade JupyterHub # before the workers copy its versions
+  ansible.builtin.include_tasks: upgrade.yml
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_is_due
+    - common_upgrade_packages | default(false) | bool or common_update_id | default("") | string != ""
+
 - name: List the hub's package versions for the workers
   elasticluster_script:
     name: list_versions.py

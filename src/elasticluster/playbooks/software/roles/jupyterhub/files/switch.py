@@ -1,0 +1,153 @@
+# ruff: noqa: INP001 - runs on nodes
+"""Put upgraded copies of the hub's environments into service, and go back if the services do not start.
+
+The copy of ``PREFIX`` is ``PREFIX.new``, and the original is ``PREFIX.old`` while the copy is on trial. The
+directory ``SNAPSHOT`` exists for as long as a switch is unfinished, so that the next run can complete it.
+"""
+
+from __future__ import annotations
+
+import errno
+import os
+import shlex
+import shutil
+from collections.abc import Collection, Mapping
+from pathlib import Path
+
+from elasticluster.playbooks.nodelib import poll, run
+
+HUB, CADDY = "jupyterhub.service", "jupyterhub-https.service"
+STATE = Path("/var/lib/jupyterhub")
+SNAPSHOT = STATE / "before-upgrade"
+DATABASE = ("jupyterhub.sqlite", "jupyterhub.sqlite-journal")
+TIMEOUT = 600  # seconds
+
+
+class UpgradeError(Exception):
+    """A step failed. The argument says why."""
+
+
+def call(*command: str) -> None:
+    if error := run(*command, timeout=TIMEOUT).error:
+        raise UpgradeError(error)
+
+
+def get_new(prefix: Path) -> Path:
+    return prefix.with_name(f"{prefix.name}.new")
+
+
+def get_old(prefix: Path) -> Path:
+    return prefix.with_name(f"{prefix.name}.old")
+
+
+def remove(directory: Path) -> None:
+    if directory.exists():
+        shutil.rmtree(directory)
+
+
+def discard_copies(prefixes: Collection[Path]) -> None:
+    for prefix in prefixes:
+        remove(get_new(prefix))
+        remove(get_old(prefix))
+
+
+def set_aside(prefix: Path) -> None:
+    try:
+        prefix.rename(get_old(prefix))
+    except OSError as error:
+        if error.errno != errno.EXDEV:  # a container cannot rename a directory of its image
+            raise
+        partial = prefix.with_name(f"{prefix.name}.partial")
+        remove(partial)
+        call("cp", "--archive", "--link", str(prefix), str(partial))
+        partial.rename(get_old(prefix))
+
+
+def copy_database(source: Path, destination: Path) -> None:
+    for name in DATABASE:
+        (destination / name).unlink(missing_ok=True)
+        if (source / name).exists():
+            shutil.copy2(source / name, destination / name)
+
+
+def start(services: Collection[str], probe: str) -> None:
+    def query(service: str, name: str) -> str:
+        return run("systemctl", "show", "--value", f"--property={name}", service).stdout.strip()
+
+    def is_ready(service: str) -> bool:
+        if query(service, "ActiveState") != "active" or query(service, "InvocationID") != invocation:
+            log = run("journalctl", "--lines=1", "--output=cat", f"_SYSTEMD_INVOCATION_ID={invocation}")
+            raise UpgradeError(f"{service} exited: {log.stdout.strip()}")
+        return service != HUB or not run(*shlex.split(probe)).error
+
+    for service in services:
+        run("systemctl", "start", service, timeout=TIMEOUT)
+        invocation = query(service, "InvocationID")
+        if not poll(lambda: is_ready(service), TIMEOUT, delay=1):  # noqa: B023 - called at once
+            raise UpgradeError(f"{service} did not respond within {TIMEOUT} seconds")
+
+
+def move_forward(prefixes: Collection[Path], *, with_database: bool) -> None:
+    if not SNAPSHOT.exists():
+        partial = STATE / f"{SNAPSHOT.name}.partial"
+        remove(partial)
+        partial.mkdir(mode=0o700, parents=True)
+        if with_database:
+            copy_database(STATE, partial)
+        os.sync()
+        partial.rename(SNAPSHOT)
+    for prefix in prefixes:
+        if get_new(prefix).exists():
+            if not get_old(prefix).exists():
+                set_aside(prefix)
+            remove(prefix)
+            get_new(prefix).rename(prefix)
+
+
+def move_back(prefixes: Collection[Path]) -> None:
+    if (SNAPSHOT / DATABASE[0]).exists():
+        copy_database(SNAPSHOT, STATE)
+    for prefix in prefixes:
+        if get_old(prefix).exists():
+            if get_new(prefix).exists():
+                remove(prefix)
+            else:
+                prefix.rename(get_new(prefix))
+            get_old(prefix).rename(prefix)
+
+
+def switch(users: Mapping[Path, str], hub: Path, probe: str) -> list[str]:
+    """Replace each environment that has a copy, and return the services that were restarted.
+
+    Args:
+        users: the service that uses each environment.
+
+    Raises:
+        UpgradeError: the previous environments and database are back in place.
+    """
+    prefixes = [prefix for prefix in users if get_new(prefix).exists() or get_old(prefix).exists()]
+    affected = dict.fromkeys(users[prefix] for prefix in prefixes)
+    services = [service for service in affected if not run("systemctl", "is-enabled", service).error]
+
+    def stop() -> None:
+        for service in services:
+            call("systemctl", "stop", service)
+
+    try:
+        stop()
+        move_forward(prefixes, with_database=HUB in affected)
+        if hub in prefixes and (STATE / DATABASE[0]).exists():
+            path = f"PATH={hub}/bin:/usr/bin:/bin"  # it runs alembic
+            call("env", f"--chdir={STATE}", path, "jupyterhub", "upgrade-db")
+        start(services, probe)
+    except (UpgradeError, OSError) as error:
+        stop()
+        move_back(prefixes)
+        remove(SNAPSHOT)
+        try:
+            start(services, probe)
+        except UpgradeError as second:
+            raise UpgradeError(f"{error}. The previous version does not start either: {second}") from error
+        raise UpgradeError(str(error)) from error
+    remove(SNAPSHOT)
+    return services

@@ -1,0 +1,162 @@
+# ruff: noqa: INP001 - runs on nodes
+"""Upgrade JupyterHub, its proxy and Caddy with their dependencies. Standard input is a `Request`.
+
+Each environment is upgraded in a copy, while the services keep running. An environment contains its own
+path, so the installer sees the copy in place of the original, in a private mount namespace.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from elasticluster.playbooks.nodelib import report
+from elasticluster.playbooks.roles.common.files.conda_environment import run_step
+from elasticluster.playbooks.software.roles.jupyterhub.files.list_versions import list_versions
+from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
+    CADDY,
+    HUB,
+    SNAPSHOT,
+    UpgradeError,
+    call,
+    discard_copies,
+    get_new,
+    remove,
+    switch,
+)
+
+UPDATE_ID = Path("/var/lib/jupyterhub/update-id")
+IMPORTS = "import jupyterhub.app, jupyterhub.singleuser, jupyterlab.labapp, systemdspawner"
+
+
+class Request(NamedTuple):
+    """The request that ``tasks/upgrade.yml`` builds.
+
+    Attributes:
+        always: whether to upgrade even if `update_id` is that of the last upgrade.
+        hub: the directory of the virtual environment.
+        installer: the text of ``environment.sh``.
+        packages: the users' packages, which are changed only if the hub's `requirements` need it.
+        proxy, caddy: a conda environment's ``prefix``, and the version ranges (``pins``) to stay in.
+        probe: a command that succeeds if the hub responds.
+    """
+
+    update_id: str
+    always: bool
+    hub: str
+    installer: str
+    index_url: str
+    requirements: list[str]
+    packages: list[str]
+    proxy: dict[str, Any]
+    caddy: dict[str, Any]
+    conda_mirror: str
+    proxy_url: str
+    probe: str
+
+
+def run_in_copy(prefix: Path, action: str, *command: str, stdin: str = "") -> None:
+    script = 'mount --bind "$1" "$2" && export PATH="$2/bin:$PATH" && shift 2 && exec "$@"'
+    wrapper = ["unshare", "--mount", "sh", "-c", script, "sh", str(get_new(prefix)), str(prefix)]
+    run_step(action, *wrapper, *command, stdin=stdin)
+
+
+def copy(prefix: Path) -> None:
+    """Hard links suffice, because the installers replace files instead of overwriting them."""
+    call("cp", "--archive", "--link", str(prefix), str(get_new(prefix)))
+
+
+def prepare_hub(request: Request) -> None:
+    prefix = Path(request.hub)
+
+    def install(requirements: list[str], *options: str) -> None:
+        command = ["sh", "-c", request.installer, "sh", request.hub, sys.executable, request.proxy_url]
+        stdin = "\n".join([request.index_url, *requirements])
+        run_in_copy(prefix, "upgrade the Python packages", *command, *options, stdin=stdin)
+
+    copy(prefix)
+    install(["pip", *request.requirements], "--upgrade", "--upgrade-strategy=eager")
+    if request.packages:  # restores the versions that they require
+        install([*request.requirements, *request.packages])
+    if list_versions(get_new(prefix)) == list_versions(prefix):
+        remove(get_new(prefix))
+    else:
+        run_in_copy(prefix, "load the new JupyterHub", f"{prefix}/bin/python", "-Ic", IMPORTS)
+
+
+def list_conda_packages(prefix: Path) -> set[str]:
+    return {path.name for path in prefix.glob("conda-meta/*.json")}
+
+
+def prepare_conda(environment: dict[str, Any], mirror: str, scratch: Path, *check: str) -> None:
+    prefix, settings = Path(environment["prefix"]), scratch / "condarc.yml"
+    if not prefix.exists():  # Caddy is optional
+        return
+    alias = {"channel_alias": mirror.rstrip("/")} if mirror else {}
+    settings.write_text(
+        json.dumps({"channels": ["conda-forge"], "pinned_packages": environment["pins"], **alias})
+    )
+    options = ["--all", "--yes", f"--rc-file={settings}", f"--root-prefix={scratch}/root"]
+    copy(prefix)
+    run_in_copy(prefix, f"upgrade {check[0]}", "micromamba", "update", *options, f"--prefix={prefix}")
+    if list_conda_packages(get_new(prefix)) == list_conda_packages(prefix):
+        remove(get_new(prefix))
+    else:
+        run_in_copy(prefix, f"run the new {check[0]}", *check)
+
+
+def prepare(request: Request) -> None:
+    """Leave a tested copy of each environment that has upgrades."""
+    if request.proxy_url:
+        os.environ.update(http_proxy=request.proxy_url, https_proxy=request.proxy_url)
+    if "SSL_CERT_FILE" in os.environ:
+        os.environ["MAMBA_SSL_VERIFY"] = os.environ["SSL_CERT_FILE"]
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as directory:
+        os.environ.update(TMPDIR=directory, XDG_CACHE_HOME=directory)
+        scratch, mirror = Path(directory), request.conda_mirror
+        prepare_hub(request)
+        prepare_conda(request.proxy, mirror, scratch, "configurable-http-proxy", "--version")
+        prepare_conda(request.caddy, mirror, scratch, "caddy", "version")
+
+
+def upgrade(request: Request) -> dict[str, Any]:
+    """Return the task's result."""
+    hub = Path(request.hub)
+    users = {hub: HUB, Path(request.proxy["prefix"]): HUB, Path(request.caddy["prefix"]): CADDY}
+    try:
+        restarted = switch(users, hub, request.probe) if SNAPSHOT.exists() else []
+        discard_copies(users)
+        prepare(request)
+        is_changed = any(get_new(prefix).exists() for prefix in users)
+        if is_changed:
+            signal.signal(signal.SIGHUP, signal.SIG_IGN)  # a lost connection must not leave the hub stopped
+            restarted += switch(users, hub, request.probe)
+    finally:
+        if not SNAPSHOT.exists():
+            discard_copies(users)
+    UPDATE_ID.parent.mkdir(mode=0o700, exist_ok=True)
+    UPDATE_ID.write_text(request.update_id)
+    warning = "JupyterHub was upgraded and restarted, which stopped its notebook servers."
+    return {"changed": is_changed, **({"elasticluster_warning": warning} if HUB in restarted else {})}
+
+
+def main() -> None:
+    request = Request(**json.load(sys.stdin))
+    is_current = UPDATE_ID.exists() and UPDATE_ID.read_text() == request.update_id
+    if is_current and not request.always and not SNAPSHOT.exists():
+        report(changed=False)
+        return
+    try:
+        report(**upgrade(request))
+    except (UpgradeError, OSError, SystemExit) as error:  # run_step exits with a log, then a summary
+        *log, cause = str(error).splitlines()
+        sys.exit("\n".join([*log, f"JupyterHub was not upgraded, and keeps its previous version: {cause}"]))
+
+
+if __name__ == "__main__":
+    main()
