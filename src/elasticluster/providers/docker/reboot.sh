@@ -7,6 +7,7 @@
 # usage: reboot.sh prepare   as that service
 #        reboot.sh VERB...   as PID 1
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
+umask 022
 shutdown=/usr/lib/systemd/systemd-shutdown
 [ -e $shutdown ] || shutdown=/lib/systemd/systemd-shutdown
 
