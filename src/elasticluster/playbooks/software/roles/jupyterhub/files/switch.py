@@ -70,21 +70,33 @@ def copy_database(source: Path, destination: Path) -> None:
             shutil.copy2(source / name, destination / name)
 
 
-def start(services: Collection[str], probe: str) -> None:
-    def query(service: str, name: str) -> str:
+def try_to_start(service: str, probe: str) -> str:
+    """Start a service and wait until it is ready. If it exits instead, return its last message."""
+
+    def query(name: str) -> str:
         return run("systemctl", "show", "--value", f"--property={name}", service).stdout.strip()
 
-    def is_ready(service: str) -> bool:
-        if query(service, "ActiveState") != "active" or query(service, "InvocationID") != invocation:
-            log = run("journalctl", "--lines=1", "--output=cat", f"_SYSTEMD_INVOCATION_ID={invocation}")
-            raise UpgradeError(f"{service} exited: {log.stdout.strip()}")
-        return service != HUB or not run(*shlex.split(probe)).error
+    def is_running() -> bool:
+        return query("ActiveState") == "active" and query("InvocationID") == invocation
 
+    def is_settled() -> bool:
+        return service != HUB or not is_running() or not run(*shlex.split(probe)).error
+
+    run("systemctl", "start", service, timeout=TIMEOUT)
+    invocation = query("InvocationID")
+    if not poll(is_settled, TIMEOUT, delay=1):
+        raise UpgradeError(f"{service} did not respond within {TIMEOUT} seconds")
+    if is_running():
+        return ""
+    log = run("journalctl", "--lines=1", "--output=cat", f"_SYSTEMD_INVOCATION_ID={invocation}")
+    return f"{service} exited: {log.stdout.strip()}"
+
+
+def start(services: Collection[str], probe: str) -> None:
+    """Start each service. It gets a second try, because on a busy node the hub gives up on its proxy."""
     for service in services:
-        run("systemctl", "start", service, timeout=TIMEOUT)
-        invocation = query(service, "InvocationID")
-        if not poll(lambda: is_ready(service), TIMEOUT, delay=1):  # noqa: B023 - called at once
-            raise UpgradeError(f"{service} did not respond within {TIMEOUT} seconds")
+        if error := try_to_start(service, probe) and try_to_start(service, probe):
+            raise UpgradeError(error)
 
 
 def move_forward(prefixes: Collection[Path], *, with_database: bool) -> None:
