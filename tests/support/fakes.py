@@ -444,6 +444,9 @@ class FakeSetup:
         if any(image in self.without_packages for image in images.values()):
             raise ConfigurationError("There are no packages.")
 
+    def check_sizes(self, cluster: ClusterRecord, get_size: object) -> None:
+        pass
+
     def least_memory(self, kind: str) -> int:
         return self.memory
 

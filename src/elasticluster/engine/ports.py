@@ -16,7 +16,7 @@ from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.events import Listener
 from elasticluster.engine.interfaces.demand import Demand
 from elasticluster.engine.interfaces.storage import LocalDisks
-from elasticluster.engine.interfaces.systems import Ask, StoredData, SystemStatus
+from elasticluster.engine.interfaces.systems import Ask, SizeLookup, StoredData, SystemStatus
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
@@ -400,6 +400,14 @@ class SetupProvider(Protocol):
 
         Raises:
             ConfigurationError: required packages are not available.
+        """
+        return
+
+    def check_sizes(self, cluster: ClusterRecord, get_size: SizeLookup) -> None:
+        """Check the settings that depend on the flavors. `get_size` may query the cloud.
+
+        Raises:
+            ConfigurationError: no node is large enough for a setting.
         """
         return
 

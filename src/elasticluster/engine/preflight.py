@@ -26,6 +26,7 @@ from elasticluster.engine.managed.placement import check_frontend
 from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan
 from elasticluster.engine.removal.losses import find_data
+from elasticluster.engine.setup_job import check_sizes
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.engine.volumes.attach import check_volumes
 from elasticluster.exceptions import CapacityError, CloudProviderError, ClusterError, QuotaError
@@ -73,6 +74,8 @@ def run_preflight(
             context, limited, key, tell, _list_quota_limits(context, limited, plan, requests)
         )
         check_frontend(limited, context)
+        if not (operation.baking or plan.resume):  # a removed kind must not keep a cluster paused
+            check_sizes(cluster, context)
     hosts = inspect_hosts(cluster, requests, context)
     return replace(plan, hosts=hosts), add_host_flavors(requests, hosts)
 

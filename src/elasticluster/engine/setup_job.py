@@ -20,6 +20,13 @@ def get_node_size(context: Context, spec: NodeSpec) -> Mapping[str, Json]:
     return _add_gpus(context.provider.node_vars(spec.flavor), spec)
 
 
+def check_sizes(cluster: ClusterRecord, context: Context) -> None:
+    specs = {spec.kind: spec for spec in cluster.specs}
+    context.setup.check_sizes(
+        cluster, lambda kind: get_node_size(context, specs[kind]) if kind in specs else None
+    )
+
+
 def make_setup_job(
     cluster: ClusterRecord, context: Context, *, extra_args: tuple[str, ...] = (), verbosity: int = 0
 ) -> SetupJob:

@@ -36,6 +36,7 @@ from elasticluster.engine.operation import Context, Operation, update_from_insta
 from elasticluster.engine.plan import Batch, FlavorChange, StartPlan, plan_start
 from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import delete_record, rollback
+from elasticluster.engine.setup_job import check_sizes
 from elasticluster.engine.stop import finish_removal, warn_about_untracked_instances
 from elasticluster.engine.storage.checks import check_storage
 from elasticluster.engine.volumes.attach import check_volumes
@@ -325,6 +326,7 @@ def setup_cluster(cluster: ClusterRecord, context: Context, options: StartOption
     """
     operation = Operation.begin(cluster, context)
     context.setup.check(operation.cluster)
+    check_sizes(operation.cluster, context)
     check_volumes(operation.cluster, (), context)
     check_storage(operation.cluster, context.provider)
     check_frontend(operation.cluster, context)

@@ -15,7 +15,7 @@ from elasticluster.engine.interfaces.demand import Demand
 from elasticluster.engine.interfaces.hosts import Footprint
 from elasticluster.engine.interfaces.jobs import JobReport
 from elasticluster.engine.interfaces.limits import PowerOffRules, Probe
-from elasticluster.engine.interfaces.systems import BATCH, Ask, StoredData, SystemStatus
+from elasticluster.engine.interfaces.systems import BATCH, Ask, SizeLookup, StoredData, SystemStatus
 from elasticluster.engine.ports import LogCommand, SetupJob, SetupProvider
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResult
@@ -32,7 +32,7 @@ from elasticluster.setup.bake import (
     restrict_to_cacheable,
 )
 from elasticluster.setup.causes import CauseTracker
-from elasticluster.setup.check import check_setup, find_problems, iter_variable_warnings
+from elasticluster.setup.check import check_setup, check_sizes, find_problems, iter_variable_warnings
 from elasticluster.setup.footprint import list_footprints
 from elasticluster.setup.home import find_home_server
 from elasticluster.setup.installed import ansible_playbook
@@ -167,6 +167,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
 
     def check_images(self, images: Mapping[str, Mapping[str, str]]) -> None:
         check_releases(self._settings, images)
+
+    def check_sizes(self, cluster: ClusterRecord, get_size: SizeLookup) -> None:
+        check_sizes(self._settings, cluster, get_size)
 
     def least_memory(self, kind: str) -> int:
         systems = (

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
 
-from elasticluster.engine.interfaces.systems import BATCH
+from elasticluster.engine.interfaces.systems import BATCH, SizeLookup
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import SET_UP, ClusterRecord, Json, NodeState
@@ -41,6 +41,7 @@ def _collect_problems(
     results += check_mount_points(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += find_account_problems(settings, cluster)
     results += find_port_problems(settings, cluster)
+    results += VariableEffects(settings).find_layout_problems(lambda _kind: {})
     if not any(node.requested for node in cluster.nodes):  # removing nodes ignores these options
         results.append(find_option_problem(settings))
     return [message for message in results if message]
@@ -50,7 +51,15 @@ def check_setup(
     settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool] = lambda: False
 ) -> None:
     """Raise ConfigurationError if the cluster's setup configuration is invalid."""
-    problems = _collect_problems(settings, cluster, cloud_shares_home=cloud_shares_home)
+    _reject(cluster, _collect_problems(settings, cluster, cloud_shares_home=cloud_shares_home))
+
+
+def check_sizes(settings: Settings, cluster: ClusterRecord, get_size: SizeLookup) -> None:
+    """Raise ConfigurationError if a role's variables need more than the nodes' flavors have."""
+    _reject(cluster, VariableEffects(settings).find_layout_problems(get_size))
+
+
+def _reject(cluster: ClusterRecord, problems: Sequence[str]) -> None:
     if not problems:
         return
     location = f"[setup/{cluster.setup.section}]" if cluster.setup.section else "The setup provider"

@@ -15,6 +15,7 @@ from functools import cache, cached_property
 from pathlib import Path
 
 from elasticluster._util.spelling import closest_match
+from elasticluster.engine.interfaces.systems import SizeLookup
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import Json
 from elasticluster.setup.accounts import read_guest_names, read_users
@@ -48,19 +49,22 @@ class _Reader:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterView:
-    """The cluster, as ``variable_warning`` in a role's ``meta/checks.py`` receives it.
+    """The cluster, as the functions in a role's ``meta/checks.py`` receive it.
 
     Attributes:
         kind: the node kind whose variable is being checked.
         groups: the canonical groups of each node kind.
         variables: the converted variables of each node kind, without the roles' defaults.
         users: the login users, additional users and guests of all kinds; None if only the nodes know them.
+        get_size: returns what is known of a kind's flavor, such as ``cpus``; None if it has no nodes and is
+            not elastic.
     """
 
     kind: str
     groups: Mapping[str, Sequence[str]]
     variables: Mapping[str, Mapping[str, Json]]
     users: Collection[str] | None
+    get_size: SizeLookup
 
     def find_kind(self, node: str) -> str:
         """Return the kind that has or could have a node of this name, or an empty string."""
@@ -105,12 +109,36 @@ class VariableEffects:
         obstacles = [next(self._list_obstacles(reader, kind), "") for reader in readers]
         if all(obstacles) and not self._is_custom(name):
             return f"has no effect: {obstacles[0]}"
-        cluster = ClusterView(kind=kind, groups=self._groups, variables=self._variables, users=self._users)
+        cluster = self._build_view(kind, lambda _kind: {})
         checks = (getattr(load_checks(reader.folder), "variable_warning", None) for reader in readers)
         warnings = (
             run_check(check, current, self._variables[kind][name], cluster) for check in checks if check
         )
         return next(filter(None, warnings), "")
+
+    def find_layout_problems(self, get_size: SizeLookup) -> list[str]:
+        """Return the errors of the roles' ``layout_problem`` functions, which see all node kinds."""
+        checks = {
+            system.name: check
+            for system in self._settings.systems
+            if (check := getattr(load_checks(system.folder), "layout_problem", None))
+        }
+        if not checks or any(
+            self._settings.kind_vars.get(kind) and not self._variables[kind] for kind in self._groups
+        ):
+            return []  # an invalid variable is reported elsewhere
+        problems = (
+            run_check(checks[system.name], self._build_view(kind, get_size))
+            for kind, groups in self._settings.groups.items()
+            for system in self._settings.catalog.find_systems(groups)
+            if system.name in checks
+        )
+        return [*dict.fromkeys(filter(None, problems))]
+
+    def _build_view(self, kind: str, get_size: SizeLookup) -> ClusterView:
+        return ClusterView(
+            kind=kind, groups=self._groups, variables=self._variables, users=self._users, get_size=get_size
+        )
 
     def _is_custom(self, name: str) -> bool:
         return self._schema.may_mention(name, *(reader.folder.name for reader in self._find_readers(name)))

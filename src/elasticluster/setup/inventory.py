@@ -24,7 +24,7 @@ from elasticluster.setup.authority import get_public_key, host_certificates
 from elasticluster.setup.backups import add_backup_request, build_backup_group, list_backup_systems
 from elasticluster.setup.fabric import describe_fabric, list_fabric_systems
 from elasticluster.setup.home import find_controller, find_home_server, resolve_home_server
-from elasticluster.setup.open_ports import describe_ports
+from elasticluster.setup.open_ports import describe_ports, list_unauthenticated_ports
 from elasticluster.setup.secrets import AUTHORITY_KEY, USER_KEY, exclude_ca_key
 from elasticluster.setup.settings import Settings
 from elasticluster.setup.spot import list_spot_systems
@@ -224,7 +224,7 @@ def _describe_cluster(
             *list_storage_systems(job.cluster),
             *list_spot_systems(job.cluster, settings),
             *list_backup_systems(job.cluster),  # before a scheduler chooses its first job ID
-            *(_describe_system(system, groups) for system in systems),
+            *(_describe_system(system, groups, settings) for system in systems),
         ],
         "storage": describe_storage(job),
         "login_kind": login.kind if (login := login_node(job.cluster)) else "",
@@ -259,14 +259,16 @@ def _describe_elastic_kind(
     }
 
 
-def _describe_system(system: System, groups: Mapping[str, Sequence[str]]) -> dict[str, Json]:
+def _describe_system(
+    system: System, groups: Mapping[str, Sequence[str]], settings: Settings
+) -> dict[str, Json]:
     return {
         "name": system.name,
         "groups": list(system.groups),
         "verbs": list(system.verbs),
         "answers": next(iter(groups[system.answers]), ""),
         "status": str(system.status_program or ""),
-        "unauthenticated_ports": list(system.unauthenticated_ports),
+        "unauthenticated_ports": list_unauthenticated_ports(system, settings),
     }
 
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Iterator
 
 from elasticluster._util.ports import PortRange
 from elasticluster.model import ClusterRecord, Json, OpenPorts
 from elasticluster.setup.settings import Settings
-from elasticluster.setup.variables import convert_variables
+from elasticluster.setup.systems import System
+from elasticluster.setup.variables import convert_value, convert_variables
 
 _FIREWALL = "common_firewall"
 
@@ -18,6 +20,16 @@ def describe_ports(open_ports: OpenPorts | None) -> dict[str, Json]:
         return {}
     kinds = {kind: [*ports] for kind, ports in open_ports.kinds.items()}
     return {"kinds": kinds, "sources": [*open_ports.sources]}
+
+
+def list_unauthenticated_ports(system: System, settings: Settings) -> list[str]:
+    ports = [*system.unauthenticated_ports]
+    for name, further in system.unauthenticated_ports_if.items():
+        values = (variables[name] for variables in settings.kind_vars.values() if name in variables)
+        with contextlib.suppress(ValueError):  # the check of the variables reports it
+            if any(convert_value(name, value, folders=settings.role_folders) for value in values):
+                ports += further
+    return ports
 
 
 def find_port_problems(settings: Settings, cluster: ClusterRecord) -> Iterator[str]:
@@ -31,7 +43,8 @@ def _check_services(settings: Settings, open_ports: OpenPorts) -> Iterator[str]:
     """Reject a dangerous port on any kind, because all kinds share the cloud's firewall."""
     for system in settings.systems:
         unsafe = [
-            PortRange.parse(text) for text in {*system.unauthenticated_ports} - {*system.openable_ports}
+            PortRange.parse(text)
+            for text in {*list_unauthenticated_ports(system, settings)} - {*system.openable_ports}
         ]
         for port in open_ports.ports:
             if found := sorted(filter(PortRange.parse(port).overlaps, unsafe)):

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import importlib.util
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 from pathlib import Path
@@ -105,6 +105,7 @@ class System:
         unsupported: exceptions to `releases`.
         instead: alternative groups to suggest if the image has no packages.
         unauthenticated_ports: ports that only the cluster may reach, as ``8088/tcp`` or ``8030-8033/tcp``.
+        unauthenticated_ports_if: further such ports, by the variable that makes the role listen on them.
         openable_ports: the entries of `unauthenticated_ports` on which nobody can run code or read files.
         footprint: what must be undone when an existing host is released.
         power_off: how the system is shut down at a spending limit; None if the role does not specify it.
@@ -127,6 +128,7 @@ class System:
     unsupported: tuple[Exclusion, ...] = ()
     instead: tuple[str, ...] = ()
     unauthenticated_ports: tuple[str, ...] = ()
+    unauthenticated_ports_if: Mapping[str, Sequence[str]] = field(default_factory=dict)
     openable_ports: tuple[str, ...] = ()
     footprint: Footprint = field(default_factory=Footprint)
     power_off: PowerOffRules | None = None
@@ -429,6 +431,7 @@ def _build_schema() -> Any:
             ],
             Optional("instead", default=[]): [str],
             Optional("unauthenticated_ports", default=[]): [_parse_ports],
+            Optional("unauthenticated_ports_if", default={}): {str: [_parse_ports]},
             Optional("openable_ports", default=[]): [_parse_ports],
             Optional("footprint", default={}): footprint,
             Optional("power_off"): power_off,
@@ -505,6 +508,7 @@ def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
         unsupported=tuple(Exclusion(**entry) for entry in data["unsupported"]),
         instead=tuple(data["instead"]),
         unauthenticated_ports=tuple(data["unauthenticated_ports"]),
+        unauthenticated_ports_if=data["unauthenticated_ports_if"],
         openable_ports=tuple(data["openable_ports"]),
         footprint=_build_footprint(data["footprint"]),
         power_off=_build_power_off(data.get("power_off")),

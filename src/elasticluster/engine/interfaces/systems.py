@@ -8,7 +8,10 @@ from dataclasses import dataclass, field
 from typing import Protocol, TypeAlias, runtime_checkable
 
 from elasticluster._util.remote import RemoteCommand
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, Json
+
+SizeLookup: TypeAlias = Callable[[str], Mapping[str, Json] | None]
+"""A function that returns what is known of a node kind's flavor, or None if the cluster lacks that kind."""
 
 Ask: TypeAlias = Callable[[str, RemoteCommand | str], str]
 """A function ``(node_name, command)`` that runs a command on a node and returns its stdout.
