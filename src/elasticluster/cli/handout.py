@@ -72,7 +72,8 @@ def _print_slips(handout: Handout) -> None:
             "Name": entry.name or entry.email,
             "URL": handout.url,
             "User": entry.user,
-            "Password": entry.password or "(chosen by the user)",
+            "Password": "" if entry.provider else entry.password or "(chosen by the user)",
+            "Sign in": entry.provider and f"with {entry.provider}, as {entry.email}",
             "SHA-256": handout.fingerprint and f"{handout.fingerprint} (self-signed certificate)",
         }
         slips.append("\n".join(f"{label + ':':10}{value}" for label, value in fields.items() if value))

@@ -31,13 +31,15 @@ _HTTPS_PORT = 443
 class Credentials:
     """A user's login. `name` and `email` come from the roster, and are empty for other users.
 
-    `password` is empty if the user has chosen their own.
+    `password` is empty if the user has chosen their own, or logs in through OpenID Connect. In the latter
+    case, `provider` is the host name of the provider.
     """
 
     user: Line
     password: Line
     name: Line
     email: Line
+    provider: Line = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

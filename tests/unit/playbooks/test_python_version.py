@@ -15,7 +15,7 @@ from elasticluster.setup.settings import PLAYBOOKS
 
 EXCLUDED = (
     "*_plugins/*.py",  # these four run within Ansible or the client
-    "meta/checks.py",
+    "meta/*.py",
     "pull/variables/*.py",
     "playbooks/validated_action.py",
     "roles/ipython/files/*.py",  # that role installs a newer Python

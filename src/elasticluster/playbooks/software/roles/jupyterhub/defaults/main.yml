@@ -4,6 +4,11 @@ jupyterhub_index_url: ""
 jupyterhub_default_kernel: hub
 jupyterhub_idle_minutes: 0
 jupyterhub_teachers: []
+jupyterhub_profiles: {}
+jupyterhub_oidc_issuer: ""
+jupyterhub_oidc_client_id: ""
+jupyterhub_oidc_client_secret: ""
+jupyterhub_oidc_trust_email: false
 jupyterhub_https: false
 jupyterhub_https_port: 443
 jupyterhub_domain: ""

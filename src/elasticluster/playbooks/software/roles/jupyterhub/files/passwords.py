@@ -12,12 +12,15 @@ import contextlib
 import os
 import pwd
 import secrets
+import shutil
+import socket
 import sys
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
+from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import map_addresses
 
 PASSWORDS = Path("/etc/jupyterhub/passwords")
@@ -47,6 +50,8 @@ def log_out(user: str) -> None:
     (REVOKED / user).touch()
     with contextlib.suppress(KeyError):  # the account was deleted
         run("systemctl", "stop", f"jupyter-{pwd.getpwnam(user).pw_uid}.service", timeout=120)
+        if shutil.which("scancel"):  # the name is also in elasticluster_hub/jobs.py
+            run("scancel", f"--name=jupyterhub-{socket.gethostname().partition('.')[0]}", f"--user={user}")
 
 
 def list_users() -> list[str]:
@@ -84,10 +89,12 @@ def read_printable_password(user: str) -> str:
 
 def print_passwords() -> None:
     people = load(PEOPLE) or {}  # NFS denies it to root if another node serves /home
+    providers = map_students()
     users = [
         {
             "user": user,
-            "password": read_printable_password(user),
+            "password": "" if providers.get(user) else read_printable_password(user),
+            "provider": providers.get(user, ""),
             **{key: people.get(user, {}).get(key, "") for key in ("name", "email")},
         }
         for user in list_users()

@@ -3,6 +3,7 @@
 
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
+from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import find_provider_error
 
 if __name__ == "__main__":
     error = run("curl", "-q", "-sSf", "--noproxy", "*", "http://127.0.0.1:8000/hub/health", timeout=5).error
@@ -11,4 +12,6 @@ if __name__ == "__main__":
         problems.append(f"JupyterHub is not responding over HTTPS on port {https['port']}")
     elif https and https["pending"]:
         notes.append(f"{https['domain']} has no certificate yet; `setup` retries, and reports why")
+    if error := find_provider_error():  # not a fault of the cluster
+        notes.append(error)
     report(problems=problems, notes=notes)

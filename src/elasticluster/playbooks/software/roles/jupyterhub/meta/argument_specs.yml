@@ -28,6 +28,29 @@ argument_specs:
         elements: str
         default: []
         description: Users without C(sudo) who may list, open and stop the guests' notebook servers.
+      jupyterhub_profiles:
+        type: dict
+        default: {}
+        description: >-
+          Slurm options by name, such as C({gpu: --gres=gpu:1 --time=2:00:00}). A user who picks one gets their notebook server as a job.
+      jupyterhub_oidc_issuer:
+        type: str
+        default: ""
+        description: Issuer URL of the OpenID Connect provider through which the people on the roster log in.
+      jupyterhub_oidc_client_id:
+        type: str
+        default: ""
+        description: The client ID that the provider has assigned to the hub.
+      jupyterhub_oidc_client_secret:
+        type: str
+        no_log: true # the default is omitted because Ansible would print it
+        description:
+          - The secret of that client.
+          - By default empty.
+      jupyterhub_oidc_trust_email:
+        type: bool
+        default: false
+        description: Whether to accept an address for which the provider sends no C(email_verified) claim.
       jupyterhub_https:
         type: bool
         default: false

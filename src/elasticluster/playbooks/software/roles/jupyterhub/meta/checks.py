@@ -8,6 +8,12 @@ import ssl
 from pathlib import Path
 from typing import Any
 
+from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.profiles import (
+    FRONTEND,
+    parse_profile,
+)
+from elasticluster.playbooks.software.roles.jupyterhub.meta.placement import find_obstacle
+
 _FILES = ("jupyterhub_certificate", "jupyterhub_key_file")
 _RULES = {
     "jupyterhub_domain": (
@@ -16,9 +22,14 @@ _RULES = {
     ),
     "jupyterhub_acme_directory": (r"https://[^\s{}]+", "a URL such as https://HOST/directory"),
     "jupyterhub_acme_email": (r"[^\s@{}]+@[^\s@{}]+", "an e-mail address"),
+    "jupyterhub_oidc_issuer": (
+        r"(?!.*/\.well-known/)https://[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?(/[!$-/0-9:=@-z~]*)?",
+        "an HTTPS URL such as https://login.example.org, without /.well-known/openid-configuration",
+    ),
     **dict.fromkeys(_FILES, (r"~?/.*", "an absolute path")),
 }
 _WORKER_SETTINGS = ("jupyterhub_default_kernel", "jupyterhub_index_url")
+_OIDC_NEEDS = ("jupyterhub_domain", "jupyterhub_oidc_client_id", "jupyterhub_oidc_client_secret")
 _OWN_PORTS = (22, 8000, 8001, 8002)
 _PORTS = range(1, 65536)
 
@@ -29,6 +40,8 @@ def variable_problem(name: str, value: Any) -> str:
         return "expected a port such as 443; SSH and the hub itself use 22 and 8000-8002"
     if name == "jupyterhub_idle_minutes" and isinstance(value, int) and value < 0:
         return "expected a number of minutes, or 0 to keep idle servers running"
+    if name == "jupyterhub_profiles" and isinstance(value, dict):
+        return next(filter(None, (_check_profile(*entry) for entry in value.items())), "")
     if name not in _RULES or "{{" in str(value) or (not value and name != "jupyterhub_acme_directory"):
         return ""
     pattern, expected = _RULES[name]
@@ -37,8 +50,38 @@ def variable_problem(name: str, value: Any) -> str:
     return f"file '{value}' not found" if name in _FILES and not Path(value).expanduser().is_file() else ""
 
 
+def _check_profile(name: Any, options: Any) -> str:
+    if not re.fullmatch(r"\w[\w .+-]{0,39}", str(name)) or str(name).lower() == FRONTEND:
+        return f"expected profile names of up to 40 letters, digits and spaces, other than '{FRONTEND}'"
+    if not isinstance(options, str):
+        return f"profile '{name}': expected Slurm options, such as --cpus-per-task=4 --time=2:00:00"
+    try:
+        parse_profile(options)
+    except ValueError as error:
+        return f"profile '{name}': {error}"
+    return ""
+
+
+def layout_problem(cluster: Any) -> str:
+    """Return an error message if the hub's profiles or its login need something that the cluster lacks."""
+    variables = cluster.variables[cluster.kind] if "jupyterhub" in cluster.groups[cluster.kind] else {}
+    missing = [f"{cluster.kind}_var_{name}" for name in _OIDC_NEEDS if not variables.get(name)]
+    if missing and variables.get("jupyterhub_oidc_issuer"):
+        return f"jupyterhub_oidc_issuer also needs {' and '.join(missing)}"
+    profiles = variables.get("jupyterhub_profiles")
+    for name, options in profiles.items() if isinstance(profiles, dict) else ():
+        if obstacle := find_obstacle(parse_profile(options), cluster):
+            return f"jupyterhub_profiles: profile '{name}': {obstacle}"
+    return ""
+
+
 def variable_warning(name: str, value: Any, cluster: Any) -> str:
-    """Return a warning if the workers lack a setting that they need to have the hub's Python."""
+    """Return a warning if a setting needs another one to have the intended effect."""
+    variables = cluster.variables[cluster.kind]
+    if name == "jupyterhub_profiles" and value and "jupyterhub_idle_minutes" not in variables:
+        return f"lets an idle server keep its worker; set {cluster.kind}_var_jupyterhub_idle_minutes"
+    if name == "jupyterhub_oidc_issuer" and value and not variables.get("common_guests"):
+        return "has no effect: it admits only the people on a roster; set global_var_common_guests"
     is_needed = name in _WORKER_SETTINGS or (name == "jupyterhub_packages" and "://" in str(value))
     if not (is_needed and "jupyterhub" in cluster.groups[cluster.kind]):
         return ""

@@ -18,6 +18,8 @@ answers: jupyterhub
 shared_facts: [jupyterhub_versions]
 pages:
   jupyterhub: {group: jupyterhub, port: 8000, path: /hub/, loopback: true}
+unauthenticated_ports_if:
+  jupyterhub_profiles: [8002] # the hub without HTTPS, for the servers on workers
 memory_mb: 1000
 releases: {debian: 12, ubuntu: '22.04', rhel: 9}
 footprint:

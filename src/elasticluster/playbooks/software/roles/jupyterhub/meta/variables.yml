@@ -8,4 +8,7 @@ jupyterhub_https: *hub
 jupyterhub_https_port: *https
 jupyterhub_idle_minutes: *hub
 jupyterhub_key_file: *https
+jupyterhub_oidc_issuer: *hub
+jupyterhub_oidc_*: {groups: [jupyterhub], requires: [jupyterhub_oidc_issuer]}
+jupyterhub_profiles: *hub
 jupyterhub_teachers: *hub

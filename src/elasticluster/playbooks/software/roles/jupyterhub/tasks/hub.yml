@@ -79,6 +79,20 @@
           esac
           printf '%s\n' "$password"
 
+- name: Store the OpenID client's secret
+  elasticluster_files:
+    files:
+      - {path: "{{ jupyterhub_secret_file }}", content: "{{ jupyterhub_oidc_client_secret | string }}", mode: "0600"}
+  when: jupyterhub_oidc_issuer != ""
+
+- name: Remove the OpenID client's secret
+  elasticluster_script:
+    cmd: '[ ! -e "$1" ] || { rm "$1" && echo changed; }'
+    args: ["{{ jupyterhub_secret_file }}"]
+  register: jupyterhub_secret_removed
+  changed_when: jupyterhub_secret_removed.stdout == "changed"
+  when: jupyterhub_oidc_issuer == ""
+
 - name: Start JupyterHub
   elasticluster_service:
     name: jupyterhub
@@ -87,6 +101,12 @@
          + ["/etc/systemd/system/jupyterhub.service"] }}
     ready: "{{ jupyterhub_probe }}"
     timeout: 600
+
+- name: Check the OpenID provider
+  elasticluster_script:
+    name: oidc.py
+    json: true
+  when: jupyterhub_oidc_issuer != ""
 
 - name: Serve JupyterHub over HTTPS
   ansible.builtin.include_tasks: https.yml

@@ -51,7 +51,8 @@
   elasticluster_script:
     name: environment.sh
     args: ["{{ jupyterhub_prefix }}", "/usr/bin/{{ jupyterhub_python }}", "{{ common_proxy_url | default('') }}"]
-    stdin: "{{ ([jupyterhub_index_url] + jupyterhub_requirements + jupyterhub_packages) | join('\n') }}" # may contain passwords
+    # This may contain passwords.
+    stdin: "{{ ([jupyterhub_index_url] + jupyterhub_requirements + jupyterhub_oidc_requirements + jupyterhub_packages) | join('\n') }}"
   register: jupyterhub_installed
   changed_when: "'Successfully installed' in jupyterhub_installed.stdout"
 

@@ -5,6 +5,7 @@ jupyterhub_proxy_prefix: /opt/jupyterhub-proxy
 jupyterhub_caddy_prefix: /opt/jupyterhub-caddy
 jupyterhub_python: "{{ 'python3.12' if common_system.name == 'redhat-9' else 'python3' }}"
 jupyterhub_requirements: ["jupyterhub>=5,<7", "jupyterlab>=4,<5", "jupyterhub-systemdspawner>=1.0.2,<2", "nbgitpuller>=1.2,<2"]
+jupyterhub_oidc_requirements: "{{ ['oauthenticator>=17,<18'] if jupyterhub_oidc_issuer else [] }}"
 jupyterhub_proxy_spec: {channels: [conda-forge], dependencies: [configurable-http-proxy>=4.6]}
 jupyterhub_caddy_spec: {channels: [conda-forge], dependencies: ["caddy>=2.10,<3"]}
 jupyterhub_is_hub: "{{ 'jupyterhub' in group_names }}"
@@ -23,6 +24,15 @@ jupyterhub_settings: # see Settings in files/elasticluster_hub/configuration.py
   prefix: "{{ jupyterhub_prefix }}"
   python: "{{ jupyterhub_kernel_python }}"
   idle_minutes: "{{ jupyterhub_idle_minutes | int }}"
+  node: "{{ inventory_hostname }}"
+  profiles: "{{ jupyterhub_profiles }}"
+  oidc: "{{ jupyterhub_provider if jupyterhub_oidc_issuer else {} }}"
+jupyterhub_provider:
+  issuer: "{{ jupyterhub_oidc_issuer }}"
+  client_id: "{{ jupyterhub_oidc_client_id | string }}"
+  trust_email: "{{ jupyterhub_oidc_trust_email | bool }}"
+  callback: https://{{ jupyterhub_domain | lower }}{{ "" if jupyterhub_https_port | int == 443 else ":" ~ jupyterhub_https_port }}/hub/oauth_callback
+jupyterhub_secret_file: /etc/jupyterhub/oidc-secret # also in files/elasticluster_hub/openid.py
 jupyterhub_probe: curl --disable --silent --show-error --fail --noproxy 127.0.0.1 http://127.0.0.1:8000/hub/health
 
 jupyterhub_https_directory: /etc/jupyterhub/https # also in files/https.py

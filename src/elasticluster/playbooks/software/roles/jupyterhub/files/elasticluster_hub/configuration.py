@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from .authenticator import PasswordFileAuthenticator
+from .profile_spawner import configure_profiles
 from .roles import ROLES
 from .spawner import SliceSpawner
 
@@ -18,11 +19,17 @@ class Settings(NamedTuple):
         prefix: the virtual environment that has JupyterHub and JupyterLab.
         python: the Python for the default kernel.
         idle_minutes: how long a notebook server may be idle, or 0 for no limit.
+        node: the name of the hub's node.
+        profiles: the Slurm options of each profile.
+        oidc: the fields of `openid.Provider`; empty if everyone logs in with a password.
     """
 
     prefix: str
     python: str
     idle_minutes: int
+    node: str
+    profiles: dict[str, str]
+    oidc: dict[str, Any]
 
 
 def load_settings(path: Path) -> Settings:
@@ -37,6 +44,12 @@ def configure(config: Any, settings: Settings) -> None:
     config.JupyterHub.load_roles = [*ROLES]
     configure_authenticator(config)
     configure_spawner(config, settings)
+    if settings.profiles:
+        configure_profiles(config, settings.profiles, settings.node)
+    if settings.oidc:
+        from .openid import Provider, configure_openid  # only then is oauthenticator installed
+
+        configure_openid(config, Provider(**settings.oidc))
 
 
 def configure_authenticator(config: Any) -> None:

@@ -16,6 +16,7 @@ import tempfile
 from pathlib import Path
 
 from .idle import IdleTimer
+from .job import announce_port, is_job, prepare_job
 
 NEEDED_BYTES = 2**18  # for the files that Jupyter and IPython write on their own
 # JupyterLab can neither show nor empty the trash, so deleting a file would free no space.
@@ -58,6 +59,7 @@ def prepare_environment(home: Path, python: Path) -> None:
 
 
 def launch() -> None:
+    reservation = prepare_job() if is_job() else None
     prepare_environment(Path.home(), Path(os.environ.pop("ELASTICLUSTER_PYTHON")))
     # Jupyter reads some of the variables when it is imported.
     from jupyterhub.singleuser.extension import JupyterHubSingleUser  # type: ignore[import-not-found]
@@ -65,4 +67,6 @@ def launch() -> None:
     server = JupyterHubSingleUser.initialize_server([*OPTIONS, *sys.argv[1:]])
     if limit := int(os.environ.pop("ELASTICLUSTER_IDLE_SECONDS")):
         IdleTimer(server, limit).start()
+    if reservation:
+        server.io_loop.add_callback(announce_port, reservation)
     server.start()
