@@ -6,7 +6,6 @@ In doubt, a person gets a new account. That can be undone, whereas showing them 
 
 from __future__ import annotations
 
-import difflib
 import functools
 import hashlib
 import re
@@ -54,6 +53,8 @@ def is_reread(person: Entry, entry: Entry) -> bool:
 
 def compare_words(first: str, second: str) -> list[bool]:
     """Return, for each word of the shorter name, whether the other name has a similar word."""
+    import difflib  # `list-templates` imports this module too
+
     shorter, longer = sorted((simplify(first).split(), simplify(second).split()), key=len)
     return [bool(difflib.get_close_matches(word, longer, cutoff=SIMILARITY)) for word in shorter]
 
