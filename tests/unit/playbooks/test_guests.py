@@ -190,6 +190,13 @@ def test_returning_student_keeps_the_uid_but_not_a_name_that_a_colleague_has_tak
     before = assign([HEADER, "jd,Jon Doe,jd@a.example,"])
     monkeypatch.setattr(guests, "list_users", lambda: {"jd": 1001})
     assert assign([HEADER, "jd,Jon Doe,jd@a.example,"], cluster="second") == {"jd2": before["jd"]}
+    assert "now has the account jd2" in assign.output
+
+
+def test_returning_student_whose_name_is_in_common_users_causes_a_warning(assign):
+    assign([HEADER, "jd,Jon Doe,jd@a.example,"])
+    assign([HEADER, "jd,Jon Doe,jd@a.example,"], cluster="second", users={"jd": None})
+    assert "If they are two people" in assign.output
 
 
 def test_address_does_not_take_a_similar_name_from_an_earlier_class(assign):

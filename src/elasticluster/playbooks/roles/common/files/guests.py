@@ -269,14 +269,36 @@ def add(people: list[Entry], allocate: Callable[[str, Entry], int | None]) -> It
             return
 
 
-def rename_displaced(entries: dict[str, Entry], cluster: str, taken: Container[str]) -> None:
-    """Rename the guests of earlier clusters whose names other accounts have taken. They keep their UIDs."""
-    local = list_users()
+def rename_displaced(entries: dict[str, Entry], cluster: str, taken: Container[str]) -> dict[str, str]:
+    """Rename the guests of earlier clusters whose names other accounts have taken. They keep their UIDs.
+
+    Return their old names by their new ones.
+    """
+    local, renamed = list_users(), {}
     for name, entry in [*entries.items()]:
         if entry["cluster"] != cluster and local.get(name, entry["uid"]) != entry["uid"]:
             names = (add_number(name, number) for number in itertools.count(2))
             free = (new for new in names if new not in entries and new not in local and new not in taken)
-            entries[next(free)] = entries.pop(name)
+            new_name = next(free)
+            entries[new_name], renamed[new_name] = entries.pop(name), name
+    return renamed
+
+
+def list_return_warnings(
+    returning: dict[str, Entry], renamed: dict[str, str], users: dict[str, Any]
+) -> Iterator[str]:
+    """Yield a warning for each guest of an earlier cluster whose name means someone else in this one."""
+    for name, person in returning.items():
+        if name in renamed:
+            yield (
+                f"Another account has the name {renamed[name]}, so {describe(person)} now has the account "
+                f"{name}. It owns their earlier files, which have not been moved."
+            )
+        elif name in users and users[name] is None:
+            yield (
+                f"common_users lists {name}, which is the account of {describe(person)} from an earlier "
+                "cluster. If they are two people, use another name in common_users."
+            )
 
 
 def check_others(entries: dict[str, Entry], others: dict[str, Any]) -> None:
@@ -362,7 +384,8 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
         entries, recovered = recover_entries(cluster, people, request, survey)
         warnings += recovered
     check_others(entries, request["users"])
-    rename_displaced(entries, cluster, {*survey.homes, *request["users"], *request["groups"], *list_groups()})
+    taken = {*survey.homes, *request["users"], *request["groups"], *list_groups()}
+    renamed = rename_displaced(entries, cluster, taken)
     matcher = Matcher(entries, cluster)
     known, new = matcher.match(people)
     allocator = Allocator(entries, new, request, survey)
@@ -373,8 +396,10 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
         for name, person in added.items()
         if name != person["user"]
     ]
-    if returning := join(name for name in sorted(known) if entries[name]["cluster"] != cluster):
-        notices.append(f"These guests keep their accounts and files from an earlier cluster: {returning}.")
+    returning = {name: known[name] for name in sorted(known) if entries[name]["cluster"] != cluster}
+    if names := join([*returning]):
+        notices.append(f"These guests keep their accounts and files from an earlier cluster: {names}.")
+    warnings += list_return_warnings(returning, renamed, request["users"])
     warnings += [*list_match_warnings(matcher, entries, known, added), *list_home_warnings(allocator, added)]
     for name, entry in entries.items():
         entry["active"] = name in matcher.held
