@@ -419,7 +419,7 @@ def test_hub_lists_passwords_where_nfs_denies_root_the_people(home, monkeypatch,
     monkeypatch.setattr(guests.os, "scandir", deny)
     passwords.main("list")
     assert json.loads(capsys.readouterr().out)["users"] == [
-        {"user": "ada", "password": "secret", "name": "", "email": ""}
+        {"user": "ada", "password": "secret", "provider": "", "name": "", "email": ""}
     ]
 
 
