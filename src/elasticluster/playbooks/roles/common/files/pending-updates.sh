@@ -9,12 +9,12 @@ lists=/var/lib/apt/lists set_up=/etc/ssh/elasticluster
 if [ -d $lists ]; then
   {
     dpkg-query --show --showformat='Installed: ${Package} ${Architecture} ${Version} ${db:Status-Status}\n'
-    find $lists -name '*_dists_*-security_*_Packages*' -exec /usr/lib/apt/apt-helper cat-file {} + |
-      grep -E '^(Package: |Architecture: |Version: |$)'
-    echo
+    find $lists -maxdepth 1 -name '*_dists_*-security_*_Packages*' -exec /usr/lib/apt/apt-helper cat-file {} + |
+      grep -E '^(Package|Architecture|Version): '
   } | awk '
     $1 == "Installed:" { if ($5 == "installed") installed[$2, $3] = $4; next }
-    NF { field[$1] = $2; next }
+    { field[$1] = $2 }
+    ++count % 3 { next } # each package has the three fields, in any order
     { key = field["Package:"] SUBSEP field["Architecture:"] }
     key in installed && installed[key] "" != field["Version:"] { print field["Package:"], installed[key], field["Version:"] }
   ' | while read -r package installed available; do
