@@ -159,7 +159,7 @@ def test_reboots_keep_the_frontend_and_an_elastic_worker(course, engine):
 
     course.run("touch /run/reboot-required")
     assert "needs a reboot" in course.read_notes()
-    course.teacher.ok("pause", "lab")
+    course.teacher.ok("pause", "--yes", "lab")
     course.teacher.ok("resume", "lab", timeout=2400)  # gives an older container the files for rebooting
     assert "needs a reboot" not in course.read_notes()
     assert course.teacher.ssh("echo kept >file; srun hostname", "lab").strip() == "compute001"
