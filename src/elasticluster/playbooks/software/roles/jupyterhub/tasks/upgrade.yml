@@ -11,7 +11,7 @@
       hub: "{{ jupyterhub_prefix }}"
       installer: "{{ lookup('ansible.builtin.file', 'environment.sh') }}"
       index_url: "{{ jupyterhub_index_url }}"
-      requirements: "{{ jupyterhub_requirements + jupyterhub_oidc_requirements | default([]) }}"
+      requirements: "{{ jupyterhub_requirements + jupyterhub_oidc_requirements }}"
       packages: "{{ jupyterhub_packages }}"
       proxy: "{{ {'prefix': jupyterhub_proxy_prefix, 'pins': jupyterhub_proxy_spec.dependencies} }}"
       caddy: "{{ {'prefix': jupyterhub_caddy_prefix, 'pins': jupyterhub_caddy_spec.dependencies} }}"
