@@ -39,7 +39,7 @@ ONLINE = [
     "autoscale a --once",
     *("start a", "start b", "start b --dry-run", "setup a", "status a", "list-nodes a -u", "bake b"),
     *("resize a --add 1:compute -t b --yes", "remove-node a compute001 --yes", "pause a --yes", "resume a"),
-    "extend a 1h",
+    *("extend a 1h", "backup a", "restore a"),
     *("run b missing.sh", "run --attach a", "cp a:file ."),
     *("help start", "logs a", "usage a --jobs", "notify a", "handout a", "reset-password a nobody"),
     *("ssh a", "sftp a", "open a none", "ssh-config a", "gc3pie-config a", "completion bash", "volumes"),

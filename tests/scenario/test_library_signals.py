@@ -24,7 +24,7 @@ class Cloud(AbstractCloudProvider):
 
     def start_instance(self, *given, **named):
         self.handlers.append(signal.getsignal(signal.SIGINT))
-        if self.send is not None:
+        if self.send is not None and len(self.handlers) == 1:  # a second interrupt would end the waiting
             os.kill(os.getpid(), self.send)
         self.running.add(f"m-{len(self.handlers)}")
         return f"m-{len(self.handlers)}"
