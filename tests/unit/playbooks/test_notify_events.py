@@ -1,6 +1,7 @@
 """The messages about filling disks and about jobs."""
 
 import os
+import re
 
 from elasticluster._node.notify.disks import Disk, list_disks, measure
 from elasticluster._node.notify.events import DiskWatcher, collect_mail
@@ -39,6 +40,7 @@ def test_mount_point_may_contain_any_kind_of_space(tmp_path, monkeypatch):
     escaped = str(mount).replace(" ", r"\040")
     (tmp_path / "mounts").write_text(f"/dev/vdb {escaped} ext4 rw 0 0\n")
     monkeypatch.setattr("elasticluster._node.notify.disks.MOUNTS", tmp_path / "mounts")
+    monkeypatch.setattr("elasticluster._node.notify.disks.SKIPPED_RE", re.compile("/boot"))  # not /dev/shm
     monkeypatch.setattr("elasticluster.playbooks.roles.common.files.owners.MOUNTS", tmp_path / "mounts")
     assert [disk.mount for disk in list_disks()] == [str(mount)]
     assert list_mounts() == {mount: "ext4"}

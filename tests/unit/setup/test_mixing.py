@@ -75,6 +75,7 @@ def test_two_software_systems_on_different_nodes_have_separate_member_lists(
     check_setup(settings, job.cluster)
     for number, system in zip("ab", pair, strict=True):
         (asked,) = [one for one in facts(settings, job)["systems"] if one["name"] == system.name]
-        assert (asked["answers"] in get_nodes_to_notify(job, settings)) == system.has_controller
+        is_notified = system.has_controller or system.answers in system.informed
+        assert (asked["answers"] in get_nodes_to_notify(job, settings)) == is_notified
         members = {name for group in system.groups for name in facts(settings, job)["groups"][group]}
         assert {name.split("-")[1] for name in members} == {number}
