@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -28,6 +28,7 @@ class Block:
         resumed: whether it also found it paused.
         failed_downloads: the remote paths whose last download failed, by node name and path.
         missed_results: whether a run warned about follow-on jobs, whose results it may not have fetched.
+        link_checks: for each run of this object, asks whether its results may link to temporary files.
         options: the ``-c`` and ``-s`` options with which commands find the cluster; None if unknown.
     """
 
@@ -36,6 +37,7 @@ class Block:
     resumed: bool = False
     failed_downloads: set[tuple[str, str]] = field(default_factory=set)
     missed_results: bool = False
+    link_checks: dict[str, Callable[[], bool]] = field(default_factory=dict)
     options: tuple[str, ...] | None = None
     _depth: int = 0
     _reports: Path | None = None

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
 
 from elasticluster._util.hints import CommandLine, use_options
 from elasticluster.cluster._block import Block
@@ -21,9 +20,6 @@ from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.engine.storage.scratch import is_below, is_temporary, list_scratch_mounts
 from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import ClusterRecord
-
-if TYPE_CHECKING:
-    from elasticluster.cluster._cluster import Cluster
 
 
 class ClusterKeptWarning(UserWarning):
@@ -103,11 +99,6 @@ def _check(handle: Handle, block: Block) -> Losses:
     hold_on_nodes(handle, {name: [path for n, path in local if n == node] for name, node in nodes.items()})
     losses = find_losses(handle, find_unfinished_jobs(handle), results=results, paths=paths)
     submitted = [run.name for run in handle.record.runs if run.phase in ("job", "clean")]
-    return replace(losses, links_to_tmp=any(_may_link_to_temporary_files(handle, name) for name in submitted))
-
-
-def _may_link_to_temporary_files(handle: Handle, run: str) -> bool:
-    from elasticluster.cluster._run.remote import Remote  # it imports the Cluster class
-
-    cluster = cast("Cluster", handle.cluster)
-    return not is_paused(handle.record) and Remote(cluster, run).may_link_to_temporary_files()
+    # The runs of other programs cannot be asked.
+    answers = (name not in block.link_checks or block.link_checks[name]() for name in submitted)
+    return replace(losses, links_to_tmp=not is_paused(handle.record) and any(answers))

@@ -238,7 +238,7 @@ OTHER_PARSERS = {
         *("engine/inspection/summary.py", "engine/progress/timeline.py", "_api/bundle.py"),
         *("cluster/_mirror/history.py", "cluster/_block.py"),
     ),
-    "the local Ansible run": ("setup/events.py",),
+    "the local Ansible run": ("setup/events.py", "setup/launcher.py"),
     "the client's requests": (
         "_node/",
         "playbooks/",

@@ -30,6 +30,7 @@ class RunState:
     def __init__(self, cluster: Cluster, record: RunRecord, *, stored: bool) -> None:
         self.record = record
         self.remote = Remote(cluster, record.name)
+        self.handle.block.link_checks[record.name] = self.remote.may_link_to_temporary_files
         self.is_stored = self.is_attached = stored
         self.is_connected = self.is_fetching = self.is_finished = False
 
