@@ -100,7 +100,7 @@ class Lab:
             return _run(call, where)
         before = self._read_settings(params.cluster)
         output = _run(call, where)
-        assert "WARNING" not in output, f"{where}\n{output}"
+        assert "WARNING" not in output or "WARNING" in block.text, f"{where}\n{output}"
         after = self._read_settings(params.cluster)
         assert after != before, f"{where} changed nothing"
         if params.action == "unset":
