@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from .authenticator import PasswordFileAuthenticator
 from .profile_spawner import configure_profiles
+from .proxy import PatientProxy
 from .roles import ROLES
 from .spawner import SliceSpawner
 
@@ -38,6 +39,7 @@ def load_settings(path: Path) -> Settings:
 
 def configure(config: Any, settings: Settings) -> None:
     config.JupyterHub.bind_url = "http://127.0.0.1:8000"
+    config.JupyterHub.proxy_class = PatientProxy
     config.ConfigurableHTTPProxy.api_url = "http://127.0.0.1:8001"
     config.JupyterHub.hub_bind_url = "http://127.0.0.1:8002"  # Spark workers use the default, 8081
     config.JupyterHub.template_paths = [str(Path(__file__).with_name("templates"))]
