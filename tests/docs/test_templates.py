@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from tests.clouds.ec2.server import Ec2Server
+from tests.clouds.google import schema
 from tests.clouds.google.server import GoogleServer
 from tests.clouds.openstack.fixtures import openstack_cloud, openstack_services
 from tests.clouds.vendor_config import hide_accounts, log_in_to_aws, log_in_to_google, log_in_to_openstack
@@ -42,6 +43,7 @@ class Clouds:
 
 @pytest.fixture(scope="module")
 def clouds() -> Iterator[Clouds]:
+    schema.document()  # download it before `lab` blocks all requests
     with contextlib.ExitStack() as stack:
         yield Clouds(stack)
 
