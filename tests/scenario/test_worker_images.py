@@ -93,6 +93,7 @@ def test_workers_boot_from_the_image_that_start_builds_and_stop_deletes(lab):
     assert lab.add_worker() == image
     lab.ok("setup a")
     assert lab.images == [image]
+    assert "worker images" in lab.ok("stop a --dry-run")
     assert image in lab.ok("stop a --yes")
     assert not lab.images
 
@@ -116,6 +117,7 @@ def test_autoscaler_deletes_the_builder_once_the_cloud_has_saved_the_image(lab):
     assert [builder.state for builder in lab.builders] == [STOPPED]
     assert lab.add_worker() == "base"
     assert json.loads(lab.ok("status a --json"))["healthy"]
+    assert "image builder of 'compute' nodes" in lab.ok("status a")
     assert "WARNING" not in lab.ok("setup a")
     assert len(lab.builders) == len(lab.images) == 1
     lab.cloud.finish_snapshots()

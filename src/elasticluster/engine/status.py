@@ -237,7 +237,7 @@ def read_status(
         activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
         service=service,
         stale=stale,
-        other_instances=inventory.others,
+        other_instances=(*inventory.others, *inventory.builders),
         backup=read_backup_status(current, context, {name for name in probed if not probed[name].failure}),
     )
 

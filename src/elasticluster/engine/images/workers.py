@@ -6,7 +6,6 @@ of the operation writes the record.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Collection, Mapping
 from concurrent.futures import Future
 from dataclasses import replace
@@ -83,8 +82,10 @@ class WorkerImages:
         return self
 
     def __exit__(self, *_exc: object) -> None:
-        with contextlib.suppress(ElastiClusterError):  # do not mask the original error
+        try:
             self._cancel()
+        except ElastiClusterError as error:  # raising it would mask the error that ended the block
+            self._operation.warn(f"Could not finish cancelling the image build: {error.message}")
 
     def launch(self) -> None:
         """Request the builders. The nodes must have been requested, so that they get the quota first."""

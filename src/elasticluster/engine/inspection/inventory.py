@@ -11,7 +11,7 @@ from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.flavors import with_actual_flavor
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context
-from elasticluster.engine.plan import plan_start
+from elasticluster.engine.plan import list_builders, plan_start
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import SET_UP, ClusterRecord, Instance, Meter
 
@@ -23,7 +23,8 @@ class Inventory:
     Attributes:
         cluster: the reconciled record, for display only.
         instances: by node name.
-        others: the instances that belong to no node.
+        others: the instances that belong to no node, except the builders.
+        builders: the instances that build worker images.
         unknown: the running workers whose state and host keys only the frontend's record has.
         error: why there is no listing.
     """
@@ -31,6 +32,7 @@ class Inventory:
     cluster: ClusterRecord
     instances: Mapping[str, Instance] = field(default_factory=dict)
     others: tuple[Instance, ...] = ()
+    builders: tuple[Instance, ...] = ()
     unknown: frozenset[str] = frozenset()
     error: CloudProviderError | None = None
 
@@ -54,6 +56,7 @@ def read_inventory(cluster: ClusterRecord, context: Context, *, outdated: bool =
         cluster=_add_rates(cluster, context, others),
         instances=instances,
         others=others,
+        builders=tuple(list_builders(cluster, listing)),
         unknown=frozenset(node.name for node in workers if node.state not in SET_UP) & running,
     )
 

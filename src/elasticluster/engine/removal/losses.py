@@ -77,6 +77,8 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
         images = context.provider.list_images() if context.provider.captures_instances else []
     except ElastiClusterError as error:
         errors.append(error.message)
+    if any(is_worker_image(image, cluster.uuid) for image in images):
+        lost.append("its worker images")
     ours, images = (cluster.owner, cluster.template), [item for item in images if not is_worker_image(item)]
     return StopImpact(
         lost=tuple(lost) if home_is_kept else (HOME, *lost),
