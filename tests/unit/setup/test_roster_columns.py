@@ -113,9 +113,18 @@ def test_row_without_the_identifier_of_the_others_is_reported(text, users, warne
     assert (list_users(roster), list_warned_lines(roster)) == (users, warned)
 
 
-def test_stray_quotation_mark_does_not_swallow_the_rows_up_to_the_next_one():
-    with pytest.raises(RosterError, match="line 2: a quotation mark"):
-        parse_roster('Name,Email\n"Ada,a@a.example\nAlan,b@a.example\n"Grace Hopper",g@a.example')
+@pytest.mark.parametrize(
+    ("text", "users"),
+    [
+        ('Name,Email\n"Ada,a@a.example\nAlan,b@a.example\n"Grace Hopper",g@a.example', ["g"]),
+        ('Email,Name\na@a.example,"Ada\nb@a.example,Alan\ng@a.example,"Grace"\ne@a.example,Emmy', ["a", "e"]),
+        ('Name,Email,Note\nAda,a@a.example,"late\nAlan,b@a.example,\nGrace,g@a.example,"paid"', ["a"]),
+    ],
+)
+def test_rows_that_a_stray_quotation_mark_joins_are_reported_and_keep_their_account(text, users):
+    roster = parse_roster(text)
+    assert list_users(roster) == users
+    assert [line for line, warning in roster.warnings if "lines 2 to 4" in warning] == [2]
 
 
 @pytest.mark.parametrize("name", ["Skłodowska", "Łukasz", "Michał", "Bąk", "Żak"])

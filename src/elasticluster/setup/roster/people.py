@@ -77,7 +77,7 @@ def parse_roster(text: str, columns: Mapping[str, str] = _AUTOMATIC) -> Roster:
 
 
 def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
-    rows, roster = table.rows, Roster()
+    rows, roster = table.rows, Roster(warnings=[*table.warnings])
     for comment in table.comments:
         roster.skip(comment, "it is a comment")
     if header := find_header(rows, columns):
@@ -108,7 +108,8 @@ def parse_names(entries: Sequence[str]) -> Roster:
     The exception is a first entry that names several columns, which cannot be a person.
     """
     text = "\n".join(" ".join(entry.splitlines()) for entry in entries)
-    rows, roster = split_table(text).rows, Roster()
+    table = split_table(text)
+    rows, roster = table.rows, Roster(warnings=[*table.warnings])
     if rows and len(read_header(rows[0].cells)) > 1:
         return parse_roster(text)
     lines = {row.line for row in rows}

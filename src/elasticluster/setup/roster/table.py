@@ -30,6 +30,7 @@ class Row(NamedTuple):
 
     line: int
     cells: tuple[str, ...]
+    warning: str = ""
 
     @property
     def filled(self) -> list[str]:
@@ -47,6 +48,7 @@ class Row(NamedTuple):
 class Table(NamedTuple):
     rows: list[Row]
     comments: list[Row]
+    warnings: list[tuple[int, str]]
 
 
 def decode_roster(data: bytes) -> str:
@@ -93,7 +95,8 @@ def split_table(text: str, separator: str = "") -> Table:
         comments, separator = {1: lines[0], **comments}, declared[1]
     lines = ["" if number in comments else line for number, line in enumerate(lines, 1)]
     rows = _split(lines, separator) if separator else _split_at_best_separator(lines)
-    return Table(rows, [Row(number, (" ".join(line.split()),)) for number, line in comments.items()])
+    comment_rows = [Row(number, (" ".join(line.split()),)) for number, line in comments.items()]
+    return Table(rows, comment_rows, [(row.line, row.warning) for row in rows if row.warning])
 
 
 def _split_at_best_separator(lines: list[str]) -> list[Row]:
@@ -110,10 +113,16 @@ def _split(lines: list[str], separator: str) -> list[Row]:
     rows, number = [], 1
     try:
         for cells in reader:
-            spanned = lines[number - 1 : reader.line_num]
-            if any(_spans_rows(cell, separator) for cell in cells) or _has_stray_quote(spanned, separator):
+            if any(_spans_rows(cell, separator) for cell in cells):
                 raise RosterError(number, "a quotation mark is not closed")
-            rows.append(Row(number, tuple(map(_clean, cells))))
+            warning = ""
+            # Splitting these lines again could give the row's existing account to someone else.
+            if _has_stray_quote(lines[number - 1 : reader.line_num], separator):
+                warning = (
+                    f"a stray quotation mark joins lines {number} to {reader.line_num} into one row, "
+                    "which gets at most one account; delete the mark, or close it"
+                )
+            rows.append(Row(number, tuple(map(_clean, cells)), warning))
             number = reader.line_num + 1
     except csv.Error as error:
         raise RosterError(number, f"invalid CSV: {error}") from None
