@@ -50,6 +50,7 @@ Sections = dict[str, dict[str, str]]
 
 _KINDS = ("frontend", "compute")
 _MIN_MEMORY_MB = 1900  # the usable part of 2 GB
+_GUEST_DISK = "5G"
 _LOGIN_KEYS = ("image_user", "image_user_sudo", "image_sudo")
 _SETUP_KEYS = {key.name for key in SETUP_KEYS}
 _SECTION_COMMENTS = {
@@ -147,6 +148,8 @@ class TemplateGenerator:
         self._description = bundled.section(f"cluster/{template.setup.section}")["description"]
         self._release = parse_release(discovery.settings.get("image_id", ""))
         self._setup_section = {**bundled.section(f"setup/{template.setup.section}")}
+        if discovery.has_disk_quotas and f"{GLOBAL}_var_{GUESTS}" in self._setup_section:
+            self._setup_section[f"{GLOBAL}_var_common_user_disk"] = _GUEST_DISK
         frontend = bundled.section(f"cluster/{system}/frontend")
         self._frontend_section = {key: value for key, value in frontend.items() if key != "flavor"}
         self._cloud_keys, self._node_keys = (

@@ -8,6 +8,8 @@ from elasticluster.exceptions import UsageError
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.ssh.discovery import SshDiscovery
 
+DISK = "global_var_common_user_disk"
+
 
 @pytest.fixture
 def generate(tmp_path, monkeypatch):
@@ -56,6 +58,15 @@ def test_groups_of_a_misspelled_kind_are_reported(generate):
 def test_elastic_system_gets_a_fixed_size(generate):
     template = generate("head, node1", "classroom")
     assert (template.kinds["compute"].count, template.autoscaler, template.warnings) == (1, None, ())
+
+
+@pytest.mark.parametrize(
+    ("system", "settings", "limit"),
+    [("classroom", {}, "5G"), ("classroom", {DISK: "none"}, "none"), ("slurm", {}, None)],
+)
+def test_only_a_class_gets_a_disk_limit_by_default(generate, system, settings, limit):
+    sections = TemplateGenerator("ssh", SshDiscovery({"hosts": "head", **settings}), system).generate("lab")
+    assert sections["setup/lab"].get(DISK) == limit
 
 
 @pytest.mark.parametrize(

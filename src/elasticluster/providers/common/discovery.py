@@ -35,6 +35,9 @@ class Discovery(ABC):
     existing_hosts = False
     """Whether the nodes are the hosts in ``settings["hosts"]``, which have no image or flavor."""
 
+    has_disk_quotas = True
+    """Whether nodes can limit each user's disk space. Containers cannot."""
+
     workers = 2
     boot_disk_size = 0
     """Minimum boot disk size in GB; 0 if the flavor determines it."""

@@ -17,6 +17,8 @@ _SIZES_GB = (2, 4, 8, 12, 16, 24, 32, 48, 64)
 class DockerDiscovery(Discovery):
     """Offers the built-in images, and the flavors that fit on the engine's host."""
 
+    has_disk_quotas = False
+
     def connect(self) -> None:
         self._engine = Engine(self.settings.get("docker_host", ""))
         with self._engine.use("query the container engine") as api:
