@@ -1,5 +1,6 @@
 """Time the first setup of a local JupyterHub and Slurm cluster with 300 guests, against one with 3.
 
+The guests have the limits of the `classroom` template.
 The software is installed beforehand, so that its installation does not hide the cost of the accounts.
 """
 
@@ -29,6 +30,8 @@ frontend_var_common_ca_certificate={certificates}
 global_var_common_packages=libpam-systemd
 global_var_slurm_mpi=no
 global_var_common_guests={guests}
+global_var_common_user_processes=1000
+global_var_slurm_user_limits={{cpu: 2, time: 2h}}
 
 [cluster/class]
 cloud=class
