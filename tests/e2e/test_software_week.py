@@ -50,11 +50,11 @@ class Course:
             f"frontend_var_jupyterhub_key_file={key}",
             f"frontend_var_jupyterhub_https_port={port}",
             *(f"open_ports={port}", "image_cache_gb=0", "scale_down_after=1h"),
-            *("global_var_slurm_accounting=no", "global_var_slurm_mpi=no"),
+            "global_var_slurm_mpi=no",
         ]
         options = ["--name=physics", "--system=classroom", f"--image={image}"]
         self.run("init", "docker", *options, *(f"--set={setting}" for setting in settings))
-        self.run("start", "physics")
+        assert "is not enforced" not in self.run("start", "physics")
 
     def run(self, *args):
         result = self.teacher.run(*map(str, args), timeout=2400)
@@ -214,6 +214,18 @@ def test_cell_terminal_login_and_job_have_the_same_python_and_commands(course):
     assert course.ssh("sudo -i command -v python3") == "/usr/bin/python3"
     assert "pip install NAME" in terminal
     assert "sudo" not in terminal
+
+
+def test_late_students_job_runs_within_the_templates_limits_and_a_larger_one_is_rejected(course):
+    student = course.log_in("emmy")
+    student.start_kernel()
+    job = """!srun --quiet bash -c 'ulimit -Hu; squeue --noheader --jobs=$SLURM_JOB_ID --format="%u %l"'"""
+    assert student.run(job).split() == ["1000", "emmy", "2:00:00"]
+    for option, limit in (("--ntasks=3", "QOSMaxCpuPerUserLimit"), ("--time=121", "QOSMaxWallDuration")):
+        reply = student.run(f"!sbatch {option} --wrap true")
+        assert [text in reply for text in (limit, "user's size and/or time limits")] == [True] * 2, reply
+    assert course.ssh("squeue --noheader --user=emmy --states=pending") == ""
+    course.ssh("sbatch --test-only --time=121 --wrap true")  # the login user is exempt
 
 
 def test_server_starts_although_its_user_has_broken_their_packages(course):
