@@ -19,8 +19,8 @@ from .idle import IdleTimer
 from .job import announce_port, is_job, prepare_job
 
 NEEDED_BYTES = 2**18  # for the files that Jupyter and IPython write on their own
-# JupyterLab can neither show nor empty the trash, so deleting a file would free no space.
-OPTIONS = ("--FileContentsManager.delete_to_trash=False", "--FileContentsManager.always_delete_dir=True")
+# JupyterHub turns the trash off, and without it Jupyter would delete only empty directories.
+OPTIONS = ("--FileContentsManager.always_delete_dir=True",)
 
 
 def has_space(directory: Path) -> bool:
