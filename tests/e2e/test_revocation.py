@@ -29,7 +29,13 @@ flavor=1cpu-1ram
 frontend_nodes=1
 compute_nodes=1
 """
-BEFORE = """global_var_common_users={alice: 2001, bob: 2002}
+NODES = ("frontend001", "compute001")
+SSH_SETTINGS = "/etc/ssh/ssh_config.d/mistake.conf"
+ADMINS = "/etc/sudoers.d/elasticluster-admins"
+BEFORE = """global_var_common_users={alice: 2001, bob: 2002, carol: 2003}
+global_var_common_admins=alice
+global_var_common_guests=3"""
+WITHOUT_CAROL = """global_var_common_users={alice: 2001, bob: 2002}
 global_var_common_admins=alice
 global_var_common_guests=2"""
 AFTER = """global_var_common_users={alice: 2001}
@@ -47,12 +53,26 @@ def user(new_user):
     user.run("stop", "--yes", "--force", "test")
 
 
-def test_removed_users_are_locked_although_a_package_is_mistyped(user, engine):
+def test_removed_users_are_locked_although_ssh_trust_fails_or_a_package_is_mistyped(user, engine):
     image = slurm_image(engine.api)
     user.configure(CONFIGURATION.format(settings=BEFORE, image=image))
     user.ok("start", "test")
+
+    def run_on_each_node(command):
+        return [sorted(user.ok("ssh", "test", "-n", node, "--", command).split()) for node in NODES]
+
+    def check_failure(cause, *options):
+        failure = user.run("setup", "test", *options)
+        assert failure.returncode
+        assert cause in failure.stdout + failure.stderr
+
+    run_on_each_node(f"echo NoSuchOption yes | sudo tee {SSH_SETTINGS}")
+    user.configure(CONFIGURATION.format(settings=WITHOUT_CAROL, image=image))
+    check_failure("nosuchoption")
+    assert run_on_each_node(LIST_ACCESS) == [[ADMINS, "carol", "guest03"]] * 2
+    check_failure("nosuchoption", "--", "--tags=slurm")
+
+    run_on_each_node(f"sudo rm {SSH_SETTINGS}")
     user.configure(CONFIGURATION.format(settings=AFTER, image=image))
-    failure = user.run("setup", "test")
-    assert (bool(failure.returncode), "no-such-package" in failure.stdout + failure.stderr) == (True, True)
-    for node in ("frontend001", "compute001"):
-        assert sorted(user.ok("ssh", "test", "-n", node, "--", LIST_ACCESS).split()) == ["bob", "guest02"]
+    check_failure("no-such-package")
+    assert run_on_each_node(LIST_ACCESS) == [["bob", "carol", "guest02", "guest03"]] * 2

@@ -64,6 +64,11 @@ def test_failed_step_is_reported_and_ends_the_task(tmp_path: Path) -> None:
             expect=[*failed, "outcome.rc == 3", "outcome.stderr == 'why'"],
         ),
         *run_steps(unwritable, *later, expect=[*failed, "'inventory.json' in outcome.msg"]),
+        *run_steps(
+            unwritable | {"ignore_errors": True},
+            *later,
+            expect=["outcome is succeeded", "'inventory.json' in outcome.results[0].msg"],
+        ),
         *run_steps({"elasticluster_files": {"file": []}}, *later, expect=[*failed, "'files' in outcome.msg"]),
         *run_steps(*later, sudo="echo denied >&2; false &&", expect=["'denied' in outcome.module_stderr"]),
         *run_steps(*later, check_mode=True, expect=["outcome is changed"]),

@@ -18,7 +18,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 _PLAYBOOKS = Path(__file__).resolve().parents[1]
 _SCRIPT_PLUGIN = runpy.run_path(str(_PLAYBOOKS / "action_plugins/elasticluster_script.py"))
 _SCRIPT = "elasticluster_script"
-_KEYWORDS = {"name", "when", "changed_when"}
+_KEYWORDS = {"name", "when", "changed_when", "ignore_errors"}
 _END = "--elasticluster-step--"
 # Ends a program's two streams, with its exit status, and stops at the first failure.
 _FINISH = f"""status=$?; printf '\\n{_END}%s\\n' $status; echo {_END} >&2; [ $status = 0 ] || exit 0"""
@@ -58,7 +58,10 @@ class ActionModule(_SCRIPT_PLUGIN["ActionModule"]):  # type: ignore[misc,valid-t
             return {"changed": False, "skipped": True, "results": results}
         for step, result in self._run_programs(programs):
             if result.get("failed"):
-                return result
+                if not tasks[step.number].get("ignore_errors"):
+                    return result
+                results[step.number] = result
+                break
             if condition := tasks[step.number].get("changed_when"):
                 templar = self._templar.copy_with_new_env(available_variables={**task_vars, "result": result})
                 result["changed"] = templar.evaluate_conditional(condition)

@@ -11,6 +11,7 @@ options:
     description:
       - Tasks for C(elasticluster_script) and the bundled JSONARGS modules.
       - Their keywords are C(name), C(when), and C(changed_when), which can use the variable C(result).
+      - With C(ignore_errors), a step's failure still ends the task, but appears only in C(results).
     type: list
     required: true
   sudo: {description: Shell words that run a command as root. For tasks that cannot use C(become)., type: str}

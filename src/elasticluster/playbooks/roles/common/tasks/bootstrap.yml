@@ -24,6 +24,7 @@
           others: "{{ common_authorized_keys }}"
         # API callers may not have generated keys. In that case, fail instead of ignoring common_ssh_password_auth.
         when: common_joins | default(false) and (elasticluster_ssh is defined or common_ssh_password_auth is defined)
+        ignore_errors: true # until removed users are locked; see trust-failure.yml
   become: false # there may be no sudo yet
   register: common_bootstrap
   tags: always

@@ -7,6 +7,7 @@
   ansible.builtin.include_tasks: "{{ common_step }}"
   loop: "{{ common_first_steps if common_is_new else [] }}" # one task, because each costs time on every worker
   loop_control: {loop_var: common_step}
+  tags: always # applies to this task only, so that `--tags` cannot hide a failure of SSH trust
 
 - name: Install common packages
   ansible.builtin.import_tasks: packages.yml

@@ -86,8 +86,10 @@ common_mount_helpers: >-
 common_is_new: "{{ 'elasticluster_set_up' not in group_names }}"
 common_update_file: /var/lib/elasticluster-update-id # part of an image, whose nodes then need no upgrade
 common_is_outdated: "{{ common_upgrade_packages | bool or common_update.stdout | default('') == 'due' }}"
+common_trust: "{{ common_bootstrap.results[1] }}"
 common_first_steps: >-
-  {{ (["revoke.yml"] if common_system.accounts | default(false) else []) + ([] if common_system.container else ["machine.yml"]) }}
+  {{ (["revoke.yml"] if common_system.accounts | default(false) else [])
+     + (["trust-failure.yml"] if common_trust is failed else [] if common_system.container else ["machine.yml"]) }}
 common_needs_login_tools: >-
   {{ common_is_new and common_login_tools | bool
      and (elasticluster.nodes[inventory_hostname].kind == elasticluster.login_kind | default("")
