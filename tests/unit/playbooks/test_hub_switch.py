@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from elasticluster.playbooks.nodelib import Result
-from elasticluster.playbooks.software.roles.jupyterhub.files import switch
+from elasticluster.playbooks.software.roles.jupyterhub.files import switch, upgrade
 
 
 class PowerFailure(BaseException):
@@ -19,7 +19,7 @@ class Node:
 
     def __init__(self, root, monkeypatch):
         self.hub, self.proxy, self.database = root / "hub", root / "proxy", root / switch.DATABASE[0]
-        self.running, self.is_broken = "old", False
+        self.running, self.is_broken, self.migrates = "old", False, True
         self.database.write_text("old")
         for prefix in (self.hub, self.proxy):
             for directory, version in ((prefix, "old"), (switch.get_new(prefix), "new")):
@@ -27,6 +27,8 @@ class Node:
                 (directory / "version").write_text(version)
         monkeypatch.setattr(switch, "STATE", root)
         monkeypatch.setattr(switch, "SNAPSHOT", root / "snapshot")
+        monkeypatch.setattr(upgrade, "SNAPSHOT", root / "snapshot")
+        monkeypatch.setattr(upgrade, "UPDATE_ID", root / "update-id")
         monkeypatch.setattr(switch, "run", self.run)
         monkeypatch.setattr(switch.os, "sync", lambda: None)
 
@@ -36,7 +38,9 @@ class Node:
         elif "start" in command:
             version = (self.hub / "version").read_text()
             self.running = "" if self.is_broken and version == "new" else version
-        elif "upgrade-db" in command:
+        elif command == ("probe",):
+            return Result(0, "", "", "" if self.running else "connection refused", timed_out=False)
+        elif "upgrade-db" in command and self.migrates:
             self.database.write_text("new")
         elif command[0] == "cp":
             shutil.copytree(*command[-2:])
@@ -45,6 +49,20 @@ class Node:
     def switch(self):
         switch.switch(dict.fromkeys([self.hub, self.proxy], switch.HUB), self.hub, "probe")
 
+    def set_up_without_an_update(self):
+        environments = {"hub": self.hub, "proxy": {"prefix": self.proxy}, "caddy": {"prefix": self.hub / "x"}}
+        fields = dict.fromkeys(upgrade.Request._fields, "") | environments | {"probe": "probe"}
+        return upgrade.upgrade(upgrade.Request(**fields))
+
+    def lose_power_in(self, function, monkeypatch):
+        def fail(*_arguments):
+            raise PowerFailure
+
+        with monkeypatch.context() as patch, pytest.raises(PowerFailure):  # noqa: PT012
+            patch.setattr(switch, function, fail)
+            self.switch()
+        self.run("start")
+
     def list_versions(self):
         files = (self.hub / "version", self.proxy / "version", self.database)
         return {self.running, *(file.read_text() for file in files)}
@@ -52,7 +70,7 @@ class Node:
 
 @pytest.mark.parametrize("is_broken", [False, True], ids=["working", "broken"])
 @pytest.mark.parametrize("in_image", [False, True], ids=["disk", "image"])
-@pytest.mark.parametrize("renames", range(10))
+@pytest.mark.parametrize("renames", range(12))
 def test_hub_ends_up_running_one_version_wherever_the_power_fails(
     tmp_path, monkeypatch, renames, in_image, is_broken
 ):
@@ -80,3 +98,37 @@ def test_hub_ends_up_running_one_version_wherever_the_power_fails(
         switch_until_finished()
     assert node.list_versions() == {"old" if is_broken else "new"}
     assert not switch.SNAPSHOT.exists()
+
+
+def test_new_hub_that_has_run_since_a_power_failure_is_accepted_without_a_restart(tmp_path, monkeypatch):
+    node = Node(tmp_path, monkeypatch)
+    node.lose_power_in("start", monkeypatch)
+    assert node.set_up_without_an_update() == {"changed": True}
+    assert node.list_versions() == {"new"}
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["hub", "jupyterhub.sqlite", "proxy"]
+    assert node.set_up_without_an_update() == {"changed": False}
+
+
+@pytest.mark.parametrize(("step", "migrates"), [("start", False), ("set_aside", True)])
+def test_late_rollback_keeps_what_the_hub_has_stored_since_the_power_failed(
+    tmp_path, monkeypatch, step, migrates
+):
+    node = Node(tmp_path, monkeypatch)
+    node.migrates = migrates
+    node.lose_power_in(step, monkeypatch)
+    node.database.write_text("weeks later")
+    node.running, node.is_broken = "", True
+    with pytest.raises(switch.UpgradeError, match="exited"):
+        node.switch()
+    assert node.list_versions() == {"old", "weeks later"}
+
+
+def test_failure_claims_the_previous_version_only_if_it_is_back(tmp_path, monkeypatch):
+    node = Node(tmp_path, monkeypatch)
+    node.is_broken = True
+    node.lose_power_in("move_back", monkeypatch)
+    assert "unfinished" in upgrade.describe_failure(OSError("cause"))
+    with pytest.raises(switch.UpgradeError) as failure:
+        node.set_up_without_an_update()
+    assert "keeps its previous version" in upgrade.describe_failure(failure.value)
+    assert node.list_versions() == {"old"}

@@ -8,6 +8,7 @@ directory ``SNAPSHOT`` exists for as long as a switch is unfinished, so that the
 from __future__ import annotations
 
 import errno
+import filecmp
 import os
 import shlex
 import shutil
@@ -64,10 +65,23 @@ def set_aside(prefix: Path) -> None:
 
 
 def copy_database(source: Path, destination: Path) -> None:
+    partial = destination / "database.partial"
     for name in DATABASE:
-        (destination / name).unlink(missing_ok=True)
         if (source / name).exists():
-            shutil.copy2(source / name, destination / name)
+            shutil.copy2(source / name, partial)
+            os.sync()
+            partial.replace(destination / name)
+        else:
+            (destination / name).unlink(missing_ok=True)
+
+
+def migrate_database(hub: Path) -> None:
+    """If the migration changes nothing, drop the saved copy: the previous version can use later data too."""
+    database, saved = STATE / DATABASE[0], SNAPSHOT / DATABASE[0]
+    path = f"PATH={hub}/bin:/usr/bin:/bin"  # it runs alembic
+    call("env", f"--chdir={STATE}", path, "jupyterhub", "upgrade-db")
+    if saved.exists() and filecmp.cmp(saved, database, shallow=False):
+        saved.unlink()
 
 
 def try_to_start(service: str, probe: str) -> str:
@@ -99,15 +113,11 @@ def start(services: Collection[str], probe: str) -> None:
             raise UpgradeError(error)
 
 
-def move_forward(prefixes: Collection[Path], *, with_database: bool) -> None:
-    if not SNAPSHOT.exists():
-        partial = STATE / f"{SNAPSHOT.name}.partial"
-        remove(partial)
-        partial.mkdir(mode=0o700, parents=True)
-        if with_database:
-            copy_database(STATE, partial)
-        os.sync()
-        partial.rename(SNAPSHOT)
+def move_forward(prefixes: Collection[Path], hub: Path) -> None:
+    SNAPSHOT.mkdir(mode=0o700, parents=True, exist_ok=True)
+    if hub in prefixes and not get_old(hub).exists():
+        copy_database(STATE, SNAPSHOT)
+    os.sync()
     for prefix in prefixes:
         if get_new(prefix).exists():
             if not get_old(prefix).exists():
@@ -116,8 +126,8 @@ def move_forward(prefixes: Collection[Path], *, with_database: bool) -> None:
             get_new(prefix).rename(prefix)
 
 
-def move_back(prefixes: Collection[Path]) -> None:
-    if (SNAPSHOT / DATABASE[0]).exists():
+def move_back(prefixes: Collection[Path], hub: Path) -> None:
+    if get_old(hub).exists() and (SNAPSHOT / DATABASE[0]).exists():
         copy_database(SNAPSHOT, STATE)
     for prefix in prefixes:
         if get_old(prefix).exists():
@@ -128,6 +138,17 @@ def move_back(prefixes: Collection[Path]) -> None:
             get_old(prefix).rename(prefix)
 
 
+def finish() -> None:
+    """Remove the snapshot in one step, because a part of it would be mistaken for the whole."""
+    finished = SNAPSHOT.with_suffix(".finished")
+    if SNAPSHOT.exists():
+        remove(finished)
+        os.sync()
+        SNAPSHOT.rename(finished)
+        os.sync()
+        shutil.rmtree(finished, ignore_errors=True)
+
+
 def switch(users: Mapping[Path, str], hub: Path, probe: str) -> list[str]:
     """Replace each environment that has a copy, and return the services that were restarted.
 
@@ -135,7 +156,7 @@ def switch(users: Mapping[Path, str], hub: Path, probe: str) -> list[str]:
         users: the service that uses each environment.
 
     Raises:
-        UpgradeError: the previous environments and database are back in place.
+        UpgradeError, OSError: the previous version is back in place, unless `SNAPSHOT` still exists.
     """
     prefixes = [prefix for prefix in users if get_new(prefix).exists() or get_old(prefix).exists()]
     affected = dict.fromkeys(users[prefix] for prefix in prefixes)
@@ -145,21 +166,24 @@ def switch(users: Mapping[Path, str], hub: Path, probe: str) -> list[str]:
         for service in services:
             call("systemctl", "stop", service)
 
+    is_in_place = not any(get_new(prefix).exists() for prefix in prefixes)
+    is_in_service = is_in_place and not run(*shlex.split(probe)).error  # since a power failure
     try:
-        stop()
-        move_forward(prefixes, with_database=HUB in affected)
-        if hub in prefixes and (STATE / DATABASE[0]).exists():
-            path = f"PATH={hub}/bin:/usr/bin:/bin"  # it runs alembic
-            call("env", f"--chdir={STATE}", path, "jupyterhub", "upgrade-db")
+        if not is_in_service:
+            stop()
+            move_forward(prefixes, hub)
+            if hub in prefixes and (STATE / DATABASE[0]).exists():
+                migrate_database(hub)
         start(services, probe)
     except (UpgradeError, OSError) as error:
         stop()
-        move_back(prefixes)
-        remove(SNAPSHOT)
+        move_back(prefixes, hub)
+        finish()
         try:
             start(services, probe)
         except UpgradeError as second:
             raise UpgradeError(f"{error}. The previous version does not start either: {second}") from error
-        raise UpgradeError(str(error)) from error
-    remove(SNAPSHOT)
-    return services
+        loss = ". The attempt has stopped the notebook servers" if HUB in services else ""
+        raise UpgradeError(f"{str(error).rstrip('.')}{loss}") from error
+    finish()
+    return [] if is_in_service else services

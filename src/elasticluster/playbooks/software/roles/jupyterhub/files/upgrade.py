@@ -7,6 +7,8 @@ path, so the installer sees the copy in place of the original, in a private moun
 
 from __future__ import annotations
 
+import contextlib
+import fcntl
 import json
 import os
 import signal
@@ -31,6 +33,7 @@ from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
 )
 
 UPDATE_ID = Path("/var/lib/jupyterhub/update-id")
+LOCK = Path("/run/elasticluster-hub-upgrade.lock")
 IMPORTS = "import jupyterhub.app, jupyterhub.singleuser, jupyterlab.labapp, systemdspawner"
 
 
@@ -38,7 +41,7 @@ class Request(NamedTuple):
     """The request that ``tasks/upgrade.yml`` builds.
 
     Attributes:
-        always: whether to upgrade even if `update_id` is that of the last upgrade.
+        always: whether to upgrade even if `update_id` is empty, or is that of the last upgrade.
         hub: the directory of the virtual environment.
         installer: the text of ``environment.sh``.
         packages: the users' packages, which are changed only if the hub's `requirements` need it.
@@ -124,38 +127,58 @@ def prepare(request: Request) -> None:
         prepare_conda(request.caddy, mirror, scratch, "caddy", "version")
 
 
+def is_due(request: Request) -> bool:
+    last = UPDATE_ID.read_text() if UPDATE_ID.exists() else ""
+    return request.always or request.update_id not in ("", last)
+
+
 def upgrade(request: Request) -> dict[str, Any]:
-    """Return the task's result."""
+    """Complete an unfinished switch, make an upgrade that is due, and return the task's result."""
     hub = Path(request.hub)
     users = {hub: HUB, Path(request.proxy["prefix"]): HUB, Path(request.caddy["prefix"]): CADDY}
+    is_changed, restarted = SNAPSHOT.exists(), []
+    if not (is_changed or is_due(request)):
+        return {"changed": False}
     try:
-        restarted = switch(users, hub, request.probe) if SNAPSHOT.exists() else []
-        discard_copies(users)
-        prepare(request)
-        is_changed = any(get_new(prefix).exists() for prefix in users)
         if is_changed:
-            signal.signal(signal.SIGHUP, signal.SIG_IGN)  # a lost connection must not leave the hub stopped
             restarted += switch(users, hub, request.probe)
+        if is_due(request):
+            discard_copies(users)
+            prepare(request)
+            if any(get_new(prefix).exists() for prefix in users):
+                is_changed = True
+                restarted += switch(users, hub, request.probe)
     finally:
         if not SNAPSHOT.exists():
-            discard_copies(users)
-    UPDATE_ID.parent.mkdir(mode=0o700, exist_ok=True)
-    UPDATE_ID.write_text(request.update_id)
+            with contextlib.suppress(OSError):  # the next upgrade tries again
+                discard_copies(users)
     warning = "JupyterHub was upgraded and restarted, which stopped its notebook servers."
     return {"changed": is_changed, **({"elasticluster_warning": warning} if HUB in restarted else {})}
 
 
+def describe_failure(error: BaseException) -> str:
+    *log, cause = str(error).splitlines()  # run_step exits with a log, then a summary
+    outcome = (
+        "JupyterHub's upgrade is unfinished, and the hub may be down until you run `setup` again"
+        if SNAPSHOT.exists()
+        else "JupyterHub was not upgraded, and keeps its previous version"
+    )
+    return "\n".join([*log, f"{outcome}: {cause}"])
+
+
 def main() -> None:
     request = Request(**json.load(sys.stdin))
-    is_current = UPDATE_ID.exists() and UPDATE_ID.read_text() == request.update_id
-    if is_current and not request.always and not SNAPSHOT.exists():
-        report(changed=False)
-        return
-    try:
-        report(**upgrade(request))
-    except (UpgradeError, OSError, SystemExit) as error:  # run_step exits with a log, then a summary
-        *log, cause = str(error).splitlines()
-        sys.exit("\n".join([*log, f"JupyterHub was not upgraded, and keeps its previous version: {cause}"]))
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)  # a lost connection must not leave the hub stopped
+    with os.fdopen(os.open(LOCK, os.O_WRONLY | os.O_CREAT, 0o600), "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # the run of an interrupted setup may still be going on
+        try:
+            result = upgrade(request)
+        except (UpgradeError, OSError, SystemExit) as error:
+            sys.exit(describe_failure(error))
+        if is_due(request):
+            UPDATE_ID.parent.mkdir(mode=0o700, exist_ok=True)
+            UPDATE_ID.write_text(request.update_id)
+    report(**result)
 
 
 if __name__ == "__main__":

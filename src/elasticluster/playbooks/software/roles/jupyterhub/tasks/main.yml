@@ -5,12 +5,11 @@
     - jupyterhub_is_hub
     - jupyterhub_is_due
 
-- name: Upgrade JupyterHub # before the workers copy its versions
+- name: Upgrade JupyterHub if that is due or unfinished # before the workers copy its versions
   ansible.builtin.include_tasks: upgrade.yml
   when:
     - jupyterhub_is_hub
     - jupyterhub_is_due
-    - common_upgrade_packages | default(false) | bool or common_update_id | default("") | string != ""
 
 - name: List the hub's package versions for the workers
   elasticluster_script:

@@ -18,9 +18,11 @@
       conda_mirror: "{{ conda_mirror | default('') }}"
       proxy_url: "{{ common_proxy_url | default('') }}"
       probe: "{{ jupyterhub_probe }}"
+  register: jupyterhub_upgraded
 
-- name: Offer the upgraded commands to the users
+- name: Offer the upgraded commands to the users # noqa: no-handler (a later task may fail)
   elasticluster_script:
     name: class_python.py
     args: ["{{ jupyterhub_user_prefix }}", "{{ jupyterhub_prefix }}", "/usr/bin/{{ jupyterhub_python }}"]
     json: true
+  when: jupyterhub_upgraded is changed
