@@ -119,13 +119,15 @@ mounts=false
 if grep -qs ',comment=elasticluster ' /etc/fstab; then mounts=true; fi
 exports=false
 if [ -e /etc/exports.d/elasticluster.exports ]; then exports=true; fi
+first=true
+if [ -e /etc/ssh/elasticluster ]; then first=false; fi # the next step of the first setup creates it
 container=false
 if [ -e /run/systemd/container ]; then container=true; fi
 clock=$(($(date +%s) - now - $(cut -d. -f1 /proc/uptime) + began))
 printf '{"family": "%s", "name": "%s", "processor": "%s", "container": %s, "clock": %s, "warning": "%s", "changed": %s, ' \
   "$family" "$system" "$(uname -m)" "$container" "$clock" "$warning" "$changed"
 printf '"packages": "%s", ' "$(list_packages | tr '\n' ' ')"
-printf '"addresses": "%s", ' "$(hostname -I 2>/dev/null)"
+printf '"addresses": "%s", "first_setup": %s, ' "$(hostname -I 2>/dev/null)" "$first"
 printf '"login_uid": %s, "accounts": %s, "mounts": %s, "exports": %s, ' "$(id -u "$login")" "$accounts" "$mounts" "$exports"
 printf '"os_release": {"ID": "%s", "ID_LIKE": "%s", "VERSION_ID": "%s", "ARCHITECTURE": "%s"}}\n' \
   "$ID" "${ID_LIKE-}" "${VERSION_ID-}" "$(uname -m)"
