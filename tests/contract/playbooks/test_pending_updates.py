@@ -1,11 +1,14 @@
-"""The script that finds pending updates, with the real apt and dpkg on files of its own."""
+"""The scripts that find pending updates and exclude some, with the real apt and dpkg on their own files."""
 
 import gzip
+import json
 import os
+import re
 import shutil
 import subprocess
 
 import pytest
+from tests.support.playbooks.programs import install, on
 
 from elasticluster.setup.systems import ROLES
 
@@ -61,3 +64,30 @@ def test_only_newer_versions_in_a_security_archive_are_reported(tmp_path):
         os.utime(path, (0, 0))
     (tmp_path / "run/reboot-required").touch()
     assert report()[3:] == ["stale", "reboot"]
+
+
+@pytest.mark.parametrize(
+    ("module", "dkms", "upgraded"),
+    [
+        ("ext4", "", {"openssl", "libnvidia-compute-580", "linux-image-aws"}),
+        ("nvidia", "nvidia/580: installed", {"openssl", "linux-image-aws"}),
+        ("nvidia", "", {"openssl"}),
+    ],
+)
+def test_update_keeps_a_loaded_nvidia_driver_and_the_kernel_that_it_needs(tmp_path, module, dkms, upgraded):
+    names = ("openssl", "libnvidia-compute-580", "linux-image-aws", "pinned")
+    (tmp_path / "status").write_text(describe(dict.fromkeys(names, 1), "Status: install ok installed\n"))
+    (tmp_path / "Packages").write_text(describe(dict.fromkeys(names, 2), "Filename: x.deb\nSize: 1\n"))
+    (tmp_path / "preferences").write_text("Package: pinned\nPin: version 1\nPin-Priority: 1001\n")
+    (tmp_path / module).mkdir()
+    install(tmp_path, "dkms", f"echo {dkms}")
+    script, config = (ROLES / "common/files/keep-driver.sh").read_text(), tmp_path / "update.conf"
+    script = re.sub("/sys/module|/etc/apt", str(tmp_path), script)
+
+    excluded = json.loads(on(tmp_path, "sh", "-c", script, "sh", str(config)).stdout)["packages"]
+
+    places = {"Etc": tmp_path, "State::status": tmp_path / "status", "Cache": tmp_path}
+    options = [f"--option=Dir::{name}={path}" for name, path in places.items()]
+    command = ["apt-get", "--simulate", "--with-source=./Packages", *options, "dist-upgrade"]
+    result = on(tmp_path, "env", f"APT_CONFIG={config if excluded else ''}", *command)
+    assert {*re.findall(r"(?m)^(?:Inst|Remv) (\S+)", result.stdout)} == upgraded, result.stderr

@@ -21,6 +21,7 @@ files:
   - files/find-release.sh
   - files/firewall.sh
   - files/install-optional.sh
+  - files/keep-driver.sh
   - files/seal.sh
   - files/settings.sh
   - files/unpack.sh

@@ -7,12 +7,23 @@
   changed_when: false
   when: common_update_id | string != ""
 
+- name: Exclude a loaded NVIDIA driver from the upgrade
+  elasticluster_script:
+    name: keep-driver.sh
+    args: [/run/elasticluster-update.conf]
+    json: true
+  register: common_excluded
+  changed_when: false
+  when: common_is_outdated
+
 - name: Upgrade installed packages (apt) # package scripts may restart running services
   ansible.builtin.apt:
     upgrade: full
     update_cache: true
     lock_timeout: 300
     dpkg_options: "{{ common_dpkg_options }}"
+  environment:
+    APT_CONFIG: "{{ '/run/elasticluster-update.conf' if common_excluded.packages | default([]) else '' }}"
   when: common_is_outdated and common_system.family == "debian"
   register: common_apt
   retries: 2
@@ -24,6 +35,7 @@
     name: "*"
     state: latest
     update_only: true
+    exclude: "{{ common_excluded.packages }}"
     lock_timeout: 300
   when: common_is_outdated and common_system.family == "redhat"
   register: common_dnf
