@@ -140,7 +140,10 @@ class _Restore:
         self._homes = {Path(old): Path(new) for old, new in owners.homes.items()}
 
     def restore_copy(self, paths: Sequence[Path], target: Path) -> dict[str, Any]:
-        """Restore into a new directory. The parent directories come along, and keep the files private."""
+        """Restore into a new directory.
+
+        Each file's parent directories are restored with their permissions, so a private file stays private.
+        """
         target = target.parent.resolve() / target.name
         root = _find_root(target.parent, self._roots)
         if root is None or os.path.lexists(target) or not target.parent.is_dir():
