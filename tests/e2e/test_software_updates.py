@@ -111,6 +111,7 @@ def test_outdated_hub_is_upgraded_and_keeps_its_passwords_and_database(course):
     course.run(f"curl --retry 300 --retry-delay 1 --retry-all-errors -sf --noproxy '*' {HEALTH}")
     handout, outdated = course.run_release("handout", "lab", "ada", "--csv"), course.run(VERSIONS)
     student = course.log_in(handout)
+    course.run("test ! -e /etc/jupyterhub/elasticluster_hub")  # this is 2.1.0's hub
     assert "pending security updates" in course.read_notes()
 
     code, output = course.update("first")
@@ -127,7 +128,7 @@ def test_outdated_hub_is_upgraded_and_keeps_its_passwords_and_database(course):
 
 
 def test_next_setup_upgrades_nothing_and_a_broken_release_is_rolled_back(course):
-    course.run(PUBLISH_BROKEN_RELEASE)
+    course.run(f"{PUBLISH_BROKEN_RELEASE} touch /run/reboot-required")
     process = "systemctl show --property=InvocationID jupyterhub"
     before, versions = course.run(process), course.run(VERSIONS)
     assert course.update("first")[0] == 0
@@ -139,6 +140,8 @@ def test_next_setup_upgrades_nothing_and_a_broken_release_is_rolled_back(course)
 
     assert code
     assert "keeps its previous version: jupyterhub.service exited" in output
+    assert "stopped the notebook servers" in output
+    assert "To finish the update, reboot frontend001" in output
     assert course.run(VERSIONS) == versions
     assert not course.run("find /opt -maxdepth 1 -name 'jupyterhub*.*'")
     course.log_in(handout)
@@ -157,7 +160,6 @@ def test_reboots_keep_the_frontend_and_an_elastic_worker(course, engine):
         check = "test -e /run/elasticluster-rebooted && systemctl is-active ssh munge"
         return containers[node].exec_run(["sh", "-c", check]).exit_code == 0
 
-    course.run("touch /run/reboot-required")
     assert "needs a reboot" in course.read_notes()
     course.teacher.ok("pause", "--yes", "lab")
     course.teacher.ok("resume", "lab", timeout=2400)  # gives an older container the files for rebooting
