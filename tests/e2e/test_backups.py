@@ -108,10 +108,14 @@ def list_objects(lab, directory):
 
 
 def cut_power_during_backup(lab):
-    lab.root("head -c 200000000 /dev/urandom >/data/large; systemctl start --no-block elasticluster-backup")
-    wait_for(lambda: list_objects(lab, "locks"))
+    """Leave a lock, and data that no snapshot refers to. The file's hole keeps restic busy meanwhile."""
+    data, snapshots = list_objects(lab, "data"), list_objects(lab, "snapshots")
+    lab.root("head -c 100M /dev/urandom >/data/large; truncate -s 4G /data/large")
+    lab.root("systemctl start --no-block elasticluster-backup")
+    wait_for(lambda: list_objects(lab, "data") != data)
     lab.node().kill()
     assert list_objects(lab, "locks")
+    assert list_objects(lab, "snapshots") == snapshots
 
 
 def test_timer_makes_the_backup_that_is_due(lab):
