@@ -8,8 +8,10 @@ Run it with ``python -I``, which ignores the packages in ``~/.local``. The hub s
 
 from __future__ import annotations
 
+import atexit
 import contextlib
 import os
+import shutil
 import site
 import sys
 import tempfile
@@ -17,8 +19,10 @@ from pathlib import Path
 
 from .idle import IdleTimer
 from .job import announce_port, is_job, prepare_job
+from .privacy import hide_token, use_unix_sockets
 
 NEEDED_BYTES = 2**18  # for the files that Jupyter and IPython write on their own
+TMP, SHARED_MEMORY = Path("/tmp"), Path("/dev/shm")  # noqa: S108 - only for files with random names
 # JupyterHub turns the trash off, and without it Jupyter would delete only empty directories.
 OPTIONS = ("--FileContentsManager.always_delete_dir=True",)
 
@@ -34,6 +38,16 @@ def has_space(directory: Path) -> bool:
     return is_complete
 
 
+def create_scratch() -> Path:
+    """Return a private directory on this node that has a short path, and lasts as long as the server."""
+    if provided := os.environ.get("RUNTIME_DIRECTORY"):  # by systemd
+        return Path(provided)
+    # A job's TMPDIR can have any length. systemd deletes a user's files in /dev/shm when they log out.
+    scratch = tempfile.mkdtemp(prefix="jupyter-", dir=TMP if has_space(TMP) else SHARED_MEMORY)
+    atexit.register(shutil.rmtree, scratch, ignore_errors=True)
+    return Path(scratch)
+
+
 def avoid_home(home: Path, scratch: Path) -> dict[str, str]:
     """Return the variables that make Jupyter write in `scratch`, and still read the user's settings."""
     names = ("JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "IPYTHONDIR")
@@ -41,18 +55,18 @@ def avoid_home(home: Path, scratch: Path) -> dict[str, str]:
         (scratch / name).mkdir(exist_ok=True)
     return {
         **{name: str(scratch / name) for name in names},
-        **({} if has_space(Path("/tmp")) else {"TMPDIR": str(scratch)}),  # noqa: S108 - the default
+        **({} if has_space(TMP) else {"TMPDIR": str(scratch)}),
         "JUPYTER_CONFIG_PATH": str(home / ".jupyter"),
         "JUPYTER_PATH": str(home / ".local/share/jupyter"),
     }
 
 
-def prepare_environment(home: Path, python: Path) -> None:
+def prepare_environment(home: Path, python: Path, scratch: Path) -> None:
     if has_space(home):
         with contextlib.suppress(OSError):  # a running kernel notices new packages only if this exists
             Path(site.getusersitepackages()).mkdir(parents=True, exist_ok=True)
     else:
-        os.environ.update(avoid_home(home, Path(os.environ.get("RUNTIME_DIRECTORY") or tempfile.mkdtemp())))
+        os.environ.update(avoid_home(home, scratch))
     os.environ["PATH"] = f"{home}/.local/bin:{python.parent}:{os.environ['PATH']}"
     # Jupyter runs this for each kernel whose command is `python`, even if the user has reinstalled ipykernel.
     sys.executable = str(python)
@@ -60,11 +74,14 @@ def prepare_environment(home: Path, python: Path) -> None:
 
 def launch() -> None:
     reservation = prepare_job() if is_job() else None
-    prepare_environment(Path.home(), Path(os.environ.pop("ELASTICLUSTER_PYTHON")))
+    scratch = create_scratch()
+    prepare_environment(Path.home(), Path(os.environ.pop("ELASTICLUSTER_PYTHON")), scratch)
     # Jupyter reads some of the variables when it is imported.
     from jupyterhub.singleuser.extension import JupyterHubSingleUser  # type: ignore[import-not-found]
 
     server = JupyterHubSingleUser.initialize_server([*OPTIONS, *sys.argv[1:]])
+    use_unix_sockets(server, scratch)
+    hide_token(server)
     if limit := int(os.environ.pop("ELASTICLUSTER_IDLE_SECONDS")):
         IdleTimer(server, limit).start()
     if reservation:
