@@ -62,6 +62,36 @@ def test_job_that_could_not_be_cancelled_is_cancelled_later_and_its_successor_is
     assert slurm.states == {"1": "CANCELLED", "2": "RUNNING"}
 
 
+def test_hub_without_profiles_sweeps_until_the_last_job_has_gone(slurm, monkeypatch):
+    failures = [set(), {"scancel"}]
+
+    async def sleep(_seconds):
+        slurm.failing = failures.pop() if failures else set()
+
+    monkeypatch.setattr(jobs.asyncio, "sleep", sleep)
+    slurm.failing, slurm.states = {"squeue"}, {"1": "RUNNING"}
+    asyncio.run(slurm.hub.sweep_until_empty())
+    assert (slurm.states, failures) == ({"1": "CANCELLED"}, [])
+
+
+def test_server_counts_as_running_until_it_closes_the_connection(monkeypatch):
+    monkeypatch.setattr(jobs, "WATCH_SECONDS", 0.01)
+    job, states = jobs.Job("1", "RUNNING"), []
+
+    async def serve(reader, writer):
+        states.append(job.state)
+        if len(states) < 3:
+            await reader.read()
+        writer.close()
+
+    async def watch():
+        async with await asyncio.start_server(serve, "127.0.0.1") as server:
+            await jobs.watch_server(job, server.sockets[0].getsockname())
+
+    asyncio.run(watch())
+    assert (states[:3], job.has_ended) == (["RUNNING"] * 3, True)
+
+
 def test_removed_user_loses_their_job(slurm):
     job = asyncio.run(slurm.submit())
     slurm.admitted.clear()

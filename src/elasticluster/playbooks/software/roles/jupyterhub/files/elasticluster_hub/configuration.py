@@ -46,8 +46,7 @@ def configure(config: Any, settings: Settings) -> None:
     config.JupyterHub.load_roles = [*ROLES]
     configure_authenticator(config)
     configure_spawner(config, settings)
-    if settings.profiles:
-        configure_profiles(config, settings.profiles, settings.node)
+    configure_profiles(config, settings.profiles, settings.node)
     if settings.oidc:
         from .openid import Provider, configure_openid  # only then is oauthenticator installed
 

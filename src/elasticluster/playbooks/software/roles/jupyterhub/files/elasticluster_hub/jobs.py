@@ -7,6 +7,7 @@ rule cleans up after a crash, a pause, a failed ``scancel``, and an ``sbatch`` w
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import math
 import os
@@ -28,6 +29,7 @@ ACTIVE = ("PENDING", "CONFIGURING", "RUNNING", "SUSPENDED", "STOPPED")
 TOKEN_VARIABLES = ("JUPYTERHUB_API_TOKEN", "JPY_API_TOKEN")  # also in elasticluster_server/job.py
 _OPTIONS = ("--parsable", f"--job-name={JOB_NAME}", "--no-requeue", "--nodes=1", "--output=/dev/null")
 _FIELDS = "%i|%u|%T|%B|%r"
+WATCH_SECONDS = 60  # servers and the clouds' firewalls drop a connection that is idle for long
 _PORTS = range(1024, 65536)
 
 log = logging.getLogger("JupyterHub")
@@ -90,6 +92,25 @@ async def query_port(job: Job) -> int:
     comment = await run("squeue", "--all", "--noheader", f"--jobs={job.id}", "--format=%k")
     match = re.fullmatch(r"port=([0-9]{1,5})", comment.strip())
     return int(match[1]) if match and int(match[1]) in _PORTS else 0
+
+
+async def watch_server(job: Job, address: tuple[str, int]) -> None:
+    """Return once a job has ended, or its server has exited.
+
+    Slurm reports that later, or not at all while it is down, and a classmate could take the port meanwhile.
+    """
+    while not job.has_ended:
+        try:
+            reader, writer = await asyncio.open_connection(*address)
+            with contextlib.closing(writer), contextlib.suppress(asyncio.TimeoutError):
+                await asyncio.wait_for(reader.read(1), WATCH_SECONDS)
+                break
+        except ConnectionRefusedError:
+            break
+        except OSError:  # the network may recover
+            await asyncio.sleep(QUERY_SECONDS)
+    if not job.has_ended:
+        job.state = "COMPLETING"  # if the job goes on, the sweep cancels it
 
 
 class Gathering:
@@ -183,6 +204,13 @@ class Jobs:
         if orphans and not self.error:
             log.warning("Cancelling jobs that belong to no server: %s", ", ".join(orphans))
             await self._cancel(orphans)
+
+    async def sweep_until_empty(self) -> None:
+        """Cancel the jobs that remain after the last profile has been removed."""
+        await self.sweep()
+        while self.error or not all(job.has_ended for _, job in self._listed.values()):
+            await asyncio.sleep(SWEEP_SECONDS)
+            await self.sweep()
 
     async def _cancel(self, ids: Sequence[str]) -> None:
         try:

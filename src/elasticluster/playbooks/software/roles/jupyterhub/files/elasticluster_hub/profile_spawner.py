@@ -7,6 +7,7 @@ import contextlib
 import html
 import pwd
 import shlex
+import shutil
 import socket
 import time
 from collections.abc import AsyncIterator, Mapping
@@ -17,7 +18,7 @@ from tornado.ioloop import IOLoop, PeriodicCallback  # type: ignore[import-not-f
 from tornado.web import HTTPError  # type: ignore[import-not-found]
 
 from .credentials import read_password
-from .jobs import QUERY_SECONDS, SWEEP_SECONDS, Job, Jobs, SlurmError, query_port
+from .jobs import QUERY_SECONDS, SWEEP_SECONDS, Job, Jobs, SlurmError, query_port, watch_server
 from .profiles import FRONTEND, Profile, parse_profile
 from .spawner import SliceSpawner
 from .waiting import explain_wait
@@ -86,13 +87,16 @@ class ProfileSpawner(SliceSpawner):
             )
         except SlurmError as error:
             raise StartError(f"Could not submit your job: {error}") from error
-        return await self._wait_for_server(self.job)
+        address = await self._wait_for_server(job := self.job)
+        IOLoop.current().add_callback(self._watch, job, address)
+        return address
 
     async def poll(self) -> int | None:
         if not (job := self.job):
             status: int | None = await super().poll()
             return status
-        await self.jobs.refresh()
+        if not job.has_ended:
+            await self.jobs.refresh()
         return 1 if job.has_ended else None
 
     async def stop(self, now: bool = False) -> None:  # noqa: FBT001, FBT002 - JupyterHub's signature
@@ -130,6 +134,11 @@ class ProfileSpawner(SliceSpawner):
             await asyncio.sleep(QUERY_SECONDS)
         raise StartError(f"Your server did not start in time. The last status was: {self.wait_message}")
 
+    async def _watch(self, job: Job, address: tuple[str, int]) -> None:
+        await watch_server(job, address)
+        if self.job is job and self.ready:
+            await self.poll_and_notify()  # deletes the route
+
     def _explain(self, job: Job) -> str:
         if self.jobs.error:
             return f"Slurm is not answering, so the state of job {job.id} is unknown: {self.jobs.error}"
@@ -148,9 +157,14 @@ async def _find_server(job: Job) -> tuple[str, int] | None:
 
 def configure_profiles(config: Any, profiles: Mapping[str, str], node: str) -> None:
     """`node` is the name by which the workers reach the hub."""
+    jobs = Jobs(read_password)
+    if not profiles:
+        if shutil.which("squeue"):
+            IOLoop.current().add_callback(jobs.sweep_until_empty)
+        return
     ProfileSpawner.profiles = {name: parse_profile(options) for name, options in profiles.items()}
     ProfileSpawner.hub_node = node
-    ProfileSpawner.jobs = jobs = Jobs(read_password)
+    ProfileSpawner.jobs = jobs
     config.JupyterHub.spawner_class = ProfileSpawner
     config.JupyterHub.hub_bind_url = f"http://0.0.0.0:{HUB_PORT}"  # behind the node firewall
     config.JupyterHub.hub_connect_url = f"http://127.0.0.1:{HUB_PORT}"

@@ -10,6 +10,8 @@ import time
 SEALED_TOKEN = "ELASTICLUSTER_SEALED_TOKEN"  # noqa: S105 - see elasticluster_hub/jobs.py
 TOKEN_VARIABLES = ("JUPYTERHUB_API_TOKEN", "JPY_API_TOKEN")
 RETRY_SECONDS = 5
+# A job that is submitted from a notebook would inherit these, and its `srun` would read them as options.
+STEP_OPTIONS = ("SLURM_MEM_PER_CPU", "SLURM_MEM_PER_NODE", "SLURM_TRES_PER_TASK", "SLURM_GPUS")
 
 
 def is_job() -> bool:
@@ -21,6 +23,8 @@ def prepare_job() -> socket.socket:
     command, sealed = ["unmunge", "--metadata=/dev/null"], os.environ.pop(SEALED_TOKEN)
     token = subprocess.run(command, input=sealed, stdout=subprocess.PIPE, text=True, check=True).stdout
     os.environ.update(dict.fromkeys(TOKEN_VARIABLES, token))
+    for name in STEP_OPTIONS:
+        os.environ.pop(name, None)
     reservation = socket.socket()
     reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     reservation.bind(("", 0))
@@ -34,8 +38,9 @@ def announce_port(reservation: socket.socket) -> None:
 
     If the hub derived the port from the UID, a classmate could listen there first, and receive the requests.
     """
-    with reservation:
-        port = reservation.getsockname()[1]
+    port = reservation.getsockname()[1]
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 0)
+    reservation.detach()  # holds the port until the process exits, which is what the hub notices
     command = ["scontrol", "update", f"JobId={os.environ['SLURM_JOB_ID']}", f"Comment=port={port}"]
     while subprocess.run(command, check=False).returncode:  # the hub cancels the job in the end
         time.sleep(RETRY_SECONDS)
