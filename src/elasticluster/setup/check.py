@@ -15,7 +15,7 @@ from elasticluster.setup.arguments import find_option_problem
 from elasticluster.setup.custom_playbooks import find_role_problems, playbook_problem
 from elasticluster.setup.demand import DEMAND_SCRIPT
 from elasticluster.setup.effects import VariableEffects, describe_missing_groups
-from elasticluster.setup.home import check_home_server, check_mount_points, find_home_server
+from elasticluster.setup.home import check_home_server, check_mount_points, find_home_server, find_nfs_server
 from elasticluster.setup.inventory import group_members
 from elasticluster.setup.open_ports import find_port_problems
 from elasticluster.setup.schema import SetupSchema, folder_problem, program_problem, run_check
@@ -41,7 +41,10 @@ def _collect_problems(
     results += check_mount_points(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += find_account_problems(settings, cluster)
     results += find_port_problems(settings, cluster)
-    results += VariableEffects(settings).find_layout_problems(lambda _kind: {})
+    results += VariableEffects(settings).find_layout_problems(
+        lambda _kind: {},
+        lambda kind: find_nfs_server(settings, cluster, kind, cloud_shares_home=cloud_shares_home),
+    )
     if not any(node.requested for node in cluster.nodes):  # removing nodes ignores these options
         results.append(find_option_problem(settings))
     return [message for message in results if message]

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import cache, cached_property
 from pathlib import Path
@@ -58,6 +58,7 @@ class ClusterView:
         users: the login users, additional users and guests of all kinds; None if only the nodes know them.
         get_size: returns what is known of a kind's flavor, such as ``cpus``; None if it has no nodes and is
             not elastic.
+        find_nfs_server: returns the node of another kind from which a kind mounts ``/home``, if one is known.
     """
 
     kind: str
@@ -65,6 +66,7 @@ class ClusterView:
     variables: Mapping[str, Mapping[str, Json]]
     users: Collection[str] | None
     get_size: SizeLookup
+    find_nfs_server: Callable[[str], str] = lambda _kind: ""
 
     def find_kind(self, node: str) -> str:
         """Return the kind that has or could have a node of this name, or an empty string."""
@@ -116,7 +118,9 @@ class VariableEffects:
         )
         return next(filter(None, warnings), "")
 
-    def find_layout_problems(self, get_size: SizeLookup) -> list[str]:
+    def find_layout_problems(
+        self, get_size: SizeLookup, find_nfs_server: Callable[[str], str] = lambda _kind: ""
+    ) -> list[str]:
         """Return the errors of the roles' ``layout_problem`` functions, which see all node kinds."""
         checks = {
             system.name: check
@@ -128,7 +132,10 @@ class VariableEffects:
         ):
             return []  # an invalid variable is reported elsewhere
         problems = (
-            run_check(checks[system.name], self._build_view(kind, get_size))
+            run_check(
+                checks[system.name],
+                replace(self._build_view(kind, get_size), find_nfs_server=find_nfs_server),
+            )
             for kind, groups in self._settings.groups.items()
             for system in self._settings.catalog.find_systems(groups)
             if system.name in checks

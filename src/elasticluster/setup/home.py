@@ -180,6 +180,17 @@ def is_home_on_nfs(variables: Mapping[str, Json], facts: Mapping[str, Json]) -> 
     return bool(variables.get("common_shared_home", facts.get("shared_home", "nfs")) == "nfs")
 
 
+def find_nfs_server(
+    settings: Settings, cluster: ClusterRecord, kind: str, *, cloud_shares_home: Callable[[], bool]
+) -> str:
+    """Return the node of another kind from which `kind` mounts ``/home``, or an empty string."""
+    server = cluster.node(find_home_server(settings, cluster))
+    if not server or server.kind == kind:
+        return ""
+    facts = {"shared_home": "volume"} if cloud_shares_home() else {}
+    return server.name if is_home_on_nfs(settings.kind_vars.get(kind, {}), facts) else ""
+
+
 def check_mount_points(
     settings: Settings, cluster: ClusterRecord, *, cloud_shares_home: Callable[[], bool]
 ) -> Iterator[str]:
@@ -201,7 +212,7 @@ def check_mount_points(
         points = [("common_mounts", point) for point in _list_mount_points(variables)]
         points += [("volumes", volume.mount) for volume in cluster.volumes if is_new]
         inside = [item for item in points if posixpath.normpath(f"/{item[1].lstrip('/')}").startswith(homes)]
-        if inside and is_home_on_nfs(variables, {"shared_home": "volume"} if cloud_shares_home() else {}):
+        if inside and find_nfs_server(settings, cluster, kind, cloud_shares_home=cloud_shares_home):
             rejected += inside
     for key, point in dict.fromkeys(rejected):
         yield (

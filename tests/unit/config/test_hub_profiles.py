@@ -109,3 +109,18 @@ def test_template_is_rejected_by_config_check(files, setting, message):
     text = text.replace("toy\nregion=north", "docker").replace("small", "1cpu-2ram")
     (problem,) = find_problems(files.read(text), "slurm")
     assert message in problem.message
+
+
+@pytest.mark.parametrize(
+    ("server", "sharing", "is_rejected"),
+    [("compute001", "nfs", True), ("frontend001", "nfs", False), ("compute001", "volume", False)],
+)
+def test_provider_needs_a_hub_that_can_read_the_addresses_in_home(files, server, sharing, is_rejected):
+    values = {"oidc_issuer": "https://a.example.org", "oidc_client_id": "a", "oidc_client_secret": "b"}
+    values |= {"domain": "hub.example.org", "https": "yes"}
+    lines = [f"frontend_var_jupyterhub_{name}={value}" for name, value in values.items()]
+    lines += [f"global_var_common_home_server={server}", f"global_var_common_shared_home={sharing}"]
+    text = files.good.replace("slurm_master", "\n".join(["slurm_master,jupyterhub", *lines]))
+    text = text.replace("toy\nregion=north", "docker").replace("small", "1cpu-2ram")
+    problems = find_problems(files.read(text), "slurm")
+    assert ["only on compute001" in problem.message for problem in problems] == [True] * is_rejected

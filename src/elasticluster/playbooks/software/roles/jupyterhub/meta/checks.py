@@ -68,6 +68,11 @@ def layout_problem(cluster: Any) -> str:
     missing = [f"{cluster.kind}_var_{name}" for name in _OIDC_NEEDS if not variables.get(name)]
     if missing and variables.get("jupyterhub_oidc_issuer"):
         return f"jupyterhub_oidc_issuer also needs {' and '.join(missing)}"
+    if variables.get("jupyterhub_oidc_issuer") and (server := cluster.find_nfs_server(cluster.kind)):
+        return (
+            f"jupyterhub_oidc_issuer: the hub can read the roster's addresses only on {server}, which serves "
+            f"/home; move the group jupyterhub and its variables there, or remove this variable"
+        )
     profiles = variables.get("jupyterhub_profiles")
     for name, options in profiles.items() if isinstance(profiles, dict) else ():
         if obstacle := find_obstacle(parse_profile(options), cluster):
