@@ -9,6 +9,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from elasticluster.playbooks.nodelib import report
+from elasticluster.playbooks.roles.common.files.guests import PEOPLE, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.discovery import (
     ProviderError,
     discover,
@@ -43,15 +44,23 @@ def map_students() -> dict[str, str]:
     }
 
 
+def join_names(names: list[str]) -> str:
+    others = f" and {len(names) - MAX_NAMES} more" if names[MAX_NAMES:] else ""
+    return ", ".join(names[:MAX_NAMES]) + others
+
+
 def main() -> None:
     provider, warnings = load_provider(), []
     if error := find_provider_error():
         warnings.append(f"S{error[1:]}. Check jupyterhub_oidc_issuer.")
     if names := [name for name, host in map_students().items() if not host]:
-        others = f" and {len(names) - MAX_NAMES} more" if names[MAX_NAMES:] else ""
+        cause = (
+            "the roster has no e-mail address of their own"
+            if load(PEOPLE)
+            else "only a hub on the node that serves /home can read their addresses"
+        )
         warnings.append(
-            "These students need a password, because the roster has no e-mail address of their own: "
-            f"{', '.join(names[:MAX_NAMES])}{others}. `handout` prints it."
+            f"These students need a password, because {cause}: {join_names(names)}. `handout` prints it."
         )
     notice = f"The callback address to register with {provider['issuer']} is {provider['callback']}"
     report(changed=False, elasticluster_summary={"notices": [notice], "warnings": warnings})

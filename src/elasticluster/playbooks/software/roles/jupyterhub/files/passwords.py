@@ -15,9 +15,10 @@ import secrets
 import shutil
 import socket
 import sys
+from collections.abc import Collection
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import report, run
+from elasticluster.playbooks.nodelib import map_parallel, report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
@@ -54,6 +55,13 @@ def log_out(user: str) -> None:
             run("scancel", f"--name=jupyterhub-{socket.gethostname().partition('.')[0]}", f"--user={user}")
 
 
+def reset_passwords(users: Collection[str]) -> None:
+    for user in users:
+        write_password(user)
+    map_parallel(log_out, users, limit=10)
+    run("sync", "--file-system", str(PASSWORDS), timeout=120)
+
+
 def list_users() -> list[str]:
     return sorted(path.name for path in PASSWORDS.glob("[!.]*") if path.stat().st_size)
 
@@ -79,7 +87,11 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
         f"but {{nodes}} has {available / 1024:.1f} GB."
     )
     warnings = [warning] if guests and needed > available else []
-    report(changed=wanted != present, elasticluster_summary={"warnings": warnings})
+    report(
+        changed=wanted != present,
+        added=sorted(wanted - present),
+        elasticluster_summary={"warnings": warnings},
+    )
 
 
 def read_printable_password(user: str) -> str:
@@ -108,10 +120,7 @@ def main(verb: str, *args: str) -> None:
     addresses = map_addresses(list_users())
     users = {addresses.get(name.lower(), name) for name in args}
     if verb == "reset" and users <= {*list_users()}:  # otherwise, the caller reports the unknown names
-        for user in users:
-            write_password(user)
-            log_out(user)
-        run("sync", "--file-system", str(PASSWORDS), timeout=120)
+        reset_passwords(users)
     return print_passwords()
 
 

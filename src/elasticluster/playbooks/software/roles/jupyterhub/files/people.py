@@ -49,16 +49,16 @@ def assign_groups(guests: set[str], teachers: set[str], admins: set[str]) -> dic
     }
 
 
-def save(people: Mapping[str, object]) -> bool:
-    text = json.dumps(people, indent=1, sort_keys=True)
-    if PEOPLE_FILE.exists() and PEOPLE_FILE.read_text() == text:
+def save(content: Mapping[str, object], path: Path) -> bool:
+    text = json.dumps(content, indent=1, sort_keys=True)
+    if path.exists() and path.read_text() == text:
         return False
-    new = PEOPLE_FILE.with_suffix(".new")
+    new = path.with_suffix(".new")
     with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
         file.write(text)
         file.flush()
         os.fsync(file.fileno())
-    new.replace(PEOPLE_FILE)
+    new.replace(path)
     return True
 
 
@@ -78,7 +78,7 @@ def main(cluster: str) -> None:
         for name in sorted(teachers & admins)
     ]
     people = {"addresses": map_addresses(guests), "groups": assign_groups(guests, teachers, admins)}
-    report(changed=save(people), elasticluster_summary={"warnings": warnings})
+    report(changed=save(people, PEOPLE_FILE), elasticluster_summary={"warnings": warnings})
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@
       - "{{ elasticluster.nodes[inventory_hostname].memory_mb | default(0) | int }}"
       - "{{ jupyterhub_users }}"
     json: true
+  register: jupyterhub_passwords
 
 - name: Record the addresses, students and teachers
   elasticluster_script:
@@ -101,6 +102,12 @@
          + ["/etc/systemd/system/jupyterhub.service"] }}
     ready: "{{ jupyterhub_probe }}"
     timeout: 600
+
+- name: Log out the students whose login has changed
+  elasticluster_script:
+    name: logins.py
+    args: "{{ jupyterhub_passwords.added | default([]) }}"
+    json: true
 
 - name: Check the OpenID provider
   elasticluster_script:
