@@ -13,10 +13,12 @@ from urllib.parse import urlsplit
 import pytest
 import requests
 from tests.support.e2e import openid_provider
+from tests.support.e2e.activity import Coordinator
 from tests.support.e2e.browser import browser
 from tests.support.e2e.certificates import HOST_CERTIFICATES, write_certificate
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.hub_image import hub_image
+from tests.support.e2e.nodes import container
 from tests.support.e2e.pebble import find_free_port
 from tests.support.e2e.student import Student
 
@@ -33,6 +35,17 @@ SETTINGS = [
     'global_var_slurm_conf={AccountingStoreFlags: "job_comment,job_env,job_script"}',
     f"{HUB}_profiles={{small: --partition=compute --time=2:00:00, gpu: --gres=gpu:1 --time=1:00:00}}",
 ]
+DESCRIBE_SOCKETS = """
+import ipykernel, json, os, psutil
+connection = json.loads(ipykernel.get_connection_info())
+ports = {socket.laddr.port for socket in psutil.Process().net_connections("tcp") if socket.status == "LISTEN"}
+ports.discard(get_ipython().kernel.iopub_thread._pipe_port)  # only receives the output of forked children
+print(json.dumps([connection["transport"], [*ports], os.path.dirname(connection["ip"]), os.uname().nodename]))
+"""
+READ_TOKEN = """
+import json, os
+token = json.load(open(f".local/share/jupyter/runtime/jpserver-{os.getppid()}.json"))["token"]
+"""  # noqa: S105 - a cell
 
 
 class Course:
@@ -60,12 +73,16 @@ class Course:
         ]
         options = ["--name=physics", "--system=classroom", f"--image={image}"]
         self.run("init", "docker", *options, *(f"--set={setting}" for setting in settings))
+        self.run("config", "set", "physics", f"{HUB}_domain={DOMAIN}")
+        self.run("start", "physics")
+
+    def turn_on_provider(self):
         self.run(
-            *("config", "set", "physics", f"{HUB}_domain={DOMAIN}", f"{HUB}_oidc_issuer={self.issuer}"),
+            *("config", "set", "physics", f"{HUB}_oidc_issuer={self.issuer}"),
             *(f"{HUB}_oidc_client_id={openid_provider.CLIENT_ID}", f"{HUB}_oidc_client_secret=-"),
             stdin=openid_provider.CLIENT_SECRET,
         )
-        self.started = self.run("start", "physics")
+        self.started = self.run("setup", "physics")
 
     def write_roster(self, names):
         rows = "".join(f"{name},{name}@example.org\n" for name in names)
@@ -114,6 +131,10 @@ class Course:
         callback = student.session.post(form, {"sub": name}, allow_redirects=False).headers["Location"]
         assert callback.startswith(self.public_url)
         return student, student.request("GET", callback.removeprefix(self.public_url), allow_redirects=False)
+
+    def read_password(self, name):
+        (login,) = csv.DictReader(self.teacher.ok("handout", "physics", name, "--csv").splitlines())
+        return login["password"]
 
     def get_student(self, name):
         if name not in self.students:
@@ -171,6 +192,39 @@ def wait_for_hub(course):
     wait_for(lambda: course.ssh("curl -sf http://127.0.0.1:8000/hub/health && echo up || :"), 300)
 
 
+def assert_kernel_is_private(course, student):
+    transport, ports, directory, node = json.loads(run_cell(student, DESCRIBE_SOCKETS))
+    assert (transport, ports) == ("ipc", [])
+    assert re.fullmatch(r"/(run|tmp)/jupyter-\w+", directory), "it must be local, and short for every user"
+    run = container(course.engine, course.teacher, node).exec_run
+    assert b"-ipc-5" in run(["ls", directory], user=student.user).output
+    assert b"Permission denied" in run(["ls", f"{directory}/."], user="student1").output
+
+
+def test_turning_on_the_provider_ends_only_the_students_passwords_sessions_and_tokens(course):
+    def log_in(name):
+        user, password = Student(course.url, name, course.certificate), course.read_password(name)
+        assert user.log_in(password) == 302
+        user.request("GET", "/hub/home")
+        token = user.request("POST", f"/hub/api/users/{name}/tokens", json={}).json()["token"]
+        return user, token, password
+
+    def list_access(user, token, password):
+        script = Student(course.url, user.user, course.certificate).session
+        return [
+            script.get(f"{course.url}/hub/api/user", headers={"Authorization": f"token {token}"}).ok,
+            user.request("GET", "/hub/home", allow_redirects=False).status_code == 200,
+            course.ssh(f"sudo jupyterhub-password {user.user}") == password,
+        ]
+
+    student, teacher = log_in("ada"), log_in("debian")
+    assert list_access(*student) == [True] * 3
+    course.turn_on_provider()
+    assert list_access(*student) == [False] * 3
+    assert list_access(*teacher) == [True] * 3
+    assert "now log in differently" in course.started
+
+
 def test_setup_prints_the_callback_and_status_notes_an_unreachable_provider(course):
     assert f"{course.public_url}/hub/oauth_callback" in course.started
     assert "Students cannot log in" in course.started
@@ -200,8 +254,7 @@ def test_teacher_has_a_password_and_students_have_none(course):
     unused = course.ssh("sudo cat /etc/jupyterhub/passwords/ada")
     assert Student(course.url, "ada", course.certificate).log_in(unused) == 403
     assert "Change password" not in course.get_student("ada").request("GET", "/hub/home").text
-    (login,) = csv.DictReader(course.teacher.ok("handout", "physics", "debian", "--csv").splitlines())
-    assert Student(course.url, "debian", course.certificate).log_in(login["password"]) == 302
+    assert Student(course.url, "debian", course.certificate).log_in(course.read_password("debian")) == 302
 
 
 def test_client_secret_is_readable_only_by_root(course):
@@ -223,8 +276,13 @@ def test_ten_students_get_their_servers_from_one_batch_of_workers(course):
 
 def test_token_is_hidden_and_classmates_cannot_reach_a_server(course):
     ada, alan = course.get_student("ada"), course.get_student("alan")
-    code = "import os; print(*map(os.getenv, ['JUPYTERHUB_API_TOKEN', 'SLURM_JOB_ID', 'SLURMD_NODENAME']))"
+    code = READ_TOKEN + "print(token, *map(os.getenv, ['SLURM_JOB_ID', 'SLURMD_NODENAME']))"
     token, job, node = run_cell(ada, code).split()
+    for inherited in (ada.run("!env"), ada.type_in_terminal("env")):  # by a job that she submits there
+        assert f"SLURM_JOB_ID={job}" in inherited
+        assert token not in inherited
+        assert "SLURM_MEM_PER_" not in inherited
+    assert ada.run("!srun printenv SLURM_JOB_ID") == job
     records = course.ssh(
         f"sudo sacct -j {job} --env-vars; sudo sacct -j {job} --batch-script; sudo sacct -Pj {job} -o ALL; "
         f"scontrol show job {job}; ps -efww; ssh {node} ps -efww"
@@ -237,22 +295,21 @@ def test_token_is_hidden_and_classmates_cannot_reach_a_server(course):
     assert alan.request("GET", "/user/ada/lab").status_code == 403
     port = re.search(r"Comment=port=(\d+)", records)[1]
     request = f"http://{node}:{port}/user/ada/api/contents"
-    command = (
-        f'curl -so /dev/null -w %{{http_code}} -H "Authorization: token $JUPYTERHUB_API_TOKEN" {request}'
-    )
-    statuses = [
-        run_cell(student, f"import os; _ = os.system({command!r} + '>code'); print(open('code').read())")
-        for student in (ada, alan)
-    ]
-    assert statuses == ["200", "403"]
+    code = f"import requests; print(requests.get({request!r}, headers=dict(Authorization='token ' + token)))"
+    replies = [run_cell(student, READ_TOKEN + code) for student in (ada, alan)]
+    assert replies == ["<Response [200]>", "<Response [403]>"]
+    assert_kernel_is_private(course, ada)
     assert "8002" in course.ssh("sudo nft list ruleset")
 
 
 def test_servers_survive_while_slurm_is_down_and_no_job_is_orphaned(course):
     ada, leaving = course.get_student("ada"), course.get_student("student8")
-    staying = {*course.list_jobs()} - {leaving.user}
+    (crashing := course.get_student("student6")).start_kernel()
+    staying = {*course.list_jobs()} - {leaving.user, crashing.user}
     course.ssh("sudo systemctl stop slurmctld")
     try:
+        crashing.run("import os, time; time.sleep(2); os.kill(os.getppid(), 9)", wait=False)
+        wait_for(lambda: not has_server(crashing))  # or the hub would forward to whoever takes the port
         stop(leaving)
         choose(leaving, "small")
         with pytest.raises(AssertionError, match="Could not submit your job"):
@@ -268,14 +325,15 @@ def test_servers_survive_while_slurm_is_down_and_no_job_is_orphaned(course):
 def test_removed_student_loses_their_job_session_and_login(course):
     removed, before = course.get_student("student7"), {*course.list_jobs()}
     course.write_roster(name for name in NAMES if name != removed.user)
-    course.run("setup", "physics")
+    assert "log in differently" not in course.run("setup", "physics")
     assert before - {*course.list_jobs()} == {removed.user}
     assert removed.request("GET", "/hub/home", allow_redirects=False).status_code == 302
     assert course.sign_in(removed.user)[1].status_code == 403
 
 
-def test_crash_of_the_hub_leaves_no_job_and_students_start_again(course):
-    course.ssh("sudo systemctl kill --signal=KILL jupyterhub")
+@pytest.mark.parametrize("verb", ["kill --signal=KILL", "restart"])
+def test_crash_or_restart_of_the_hub_leaves_no_job_and_students_start_again(course, verb):
+    course.ssh(f"sudo systemctl {verb} jupyterhub")
     wait_for(lambda: not course.list_jobs(), 300)
     wait_for_hub(course)
     ada = course.get_student("ada")
@@ -298,8 +356,7 @@ def test_page_names_the_users_limit_and_the_server_starts_once_it_allows(course)
 def test_student_starts_again_after_their_worker_is_lost(course):
     ada = course.get_student("ada")
     course.list_workers()[course.list_jobs()["ada"]].remove(force=True)
-    wait_for(lambda: not has_server(ada), 600)
-    assert not course.list_jobs()
+    wait_for(lambda: not (has_server(ada) or course.list_jobs()), 600)
     start(ada, "small")
     assert run_cell(ada, "print(6 * 7)") == "42"
     stop(ada)
@@ -319,6 +376,7 @@ def test_student_who_gives_up_waiting_leaves_no_job_and_gets_the_frontend_by_def
     alan.request("POST", "/hub/api/users/alan/server").raise_for_status()
     [*follow_progress(alan)]
     assert run_cell(alan, "import os; print(os.uname().nodename)") == "frontend001"
+    assert_kernel_is_private(course, alan)
     stop(alan)
 
 
@@ -375,10 +433,14 @@ def run_cell_in_browser(course, profile, worker):
 
 
 @pytest.mark.requires("browser")
-def test_student_signs_in_runs_a_cell_on_a_new_worker_and_the_worker_leaves(course):
-    course.run("config", "set", "physics", "scale_down_after=1m", f"{HUB}_idle_minutes=2")
+def test_student_signs_in_runs_a_cell_on_a_new_worker_that_leaves_before_the_cluster_pauses(course):
+    course.run(
+        "config", "set", "physics", "scale_down_after=1m", "pause_when_idle=3m", f"{HUB}_idle_minutes=2"
+    )
+    frontend = Coordinator(course.engine, course.teacher)
     course.run("start", "physics")
     wait_for(lambda: not course.list_workers(), 600)
     with run_cell_in_browser(course, "small", "compute001"):
         wait_for(lambda: not course.list_workers(), 900)  # although the tab stays open
-    assert course.ssh("sacct -nXP --user=ada --format=State | tail -1") == "COMPLETED"
+        assert frontend.run("sacct -nXP --user=ada --format=State | tail -1") == "COMPLETED\n"
+        frontend.wait_for_power_off()

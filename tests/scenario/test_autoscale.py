@@ -25,6 +25,7 @@ from elasticluster.engine.events import Warned
 from elasticluster.engine.interfaces.systems import SystemStatus, Worker
 from elasticluster.exceptions import ClusterLocked, CredentialsError, QuotaError, ReadinessError
 from elasticluster.model import Failure, InstanceState, Layer, NodeState
+from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub import waiting
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand
 from elasticluster.setup.settings import PLAYBOOKS
@@ -864,6 +865,23 @@ def test_autoscaler_heartbeat_reports_failed_and_joining_workers_to_the_dashboar
     elastic.run_rounds(seconds=600)
     assert 'system_worker_transition{worker="compute001",state="joining"} 1' in seen[0]
     assert read_metrics() == ""
+
+
+def explain_wait_for_fourth_worker(elastic, patch, node_shell):
+    elastic.scheduler.submit(4)
+    elastic.run_rounds(3)
+    patch.setattr(waiting, "HEARTBEAT", node_shell() / "elasticluster-heartbeat")
+    elastic.run_rounds()
+    return waiting.explain_wait("Resources")
+
+
+def test_student_who_waits_for_a_worker_is_told_about_the_quota(elastic, quota_of_three, patch, node_shell):
+    assert "quota" in explain_wait_for_fourth_worker(elastic, patch, node_shell)
+
+
+def test_student_who_waits_for_a_worker_is_told_about_the_budget(world, patch, node_shell):
+    world.config["cluster/a"] |= {"budget": 1, "hourly_cost": 1}
+    assert "budget" in explain_wait_for_fourth_worker(Elastic(world), patch, node_shell)
 
 
 def test_idle_pause_causes_an_autoscaler_warning_only_if_the_shutdown_does_not_finish(
