@@ -119,12 +119,20 @@ def test_row_without_the_identifier_of_the_others_is_reported(text, users, warne
         ('Name,Email\n"Ada,a@a.example\nAlan,b@a.example\n"Grace Hopper",g@a.example', ["g"]),
         ('Email,Name\na@a.example,"Ada\nb@a.example,Alan\ng@a.example,"Grace"\ne@a.example,Emmy', ["a", "e"]),
         ('Name,Email,Note\nAda,a@a.example,"late\nAlan,b@a.example,\nGrace,g@a.example,"paid"', ["a"]),
+        ('Name,Email,Group\nAda,a@a.example,"\nAlan,b@a.example,B\nGrace,g@a.example,"', ["a"]),
+        ('Name,Email\n"Ada,a@a.example\n\nGrace",g@a.example', ["g"]),
     ],
 )
 def test_rows_that_a_stray_quotation_mark_joins_are_reported_and_keep_their_account(text, users):
     roster = parse_roster(text)
     assert list_users(roster) == users
     assert [line for line, warning in roster.warnings if "lines 2 to 4" in warning] == [2]
+
+
+@pytest.mark.parametrize("address", ["12 High Street\nLondon", "Flat 1, 12 High Street\nCamden, London"])
+def test_cell_with_several_lines_causes_no_warning(address):
+    roster = parse_roster(f'Name,Email,Address\nAda,a@a.example,"{address}"\nAlan,b@a.example,')
+    assert (list_users(roster), roster.warnings) == (["a", "b"], [])
 
 
 @pytest.mark.parametrize("name", ["Skłodowska", "Łukasz", "Michał", "Bąk", "Żak"])

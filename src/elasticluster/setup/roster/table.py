@@ -135,13 +135,15 @@ def _spans_rows(cell: str, separator: str) -> bool:
 
 
 def _has_stray_quote(lines: list[str], separator: str) -> bool:
-    """Return whether a row has several lines only because the quote that opens a later cell closed one."""
+    """Return whether a row has several lines only because two unrelated quotes enclose them."""
+    if not lines[1:]:
+        return False
     try:
-        if lines[1:]:
-            next(csv.reader(lines, delimiter=separator, skipinitialspace=True, strict=True))
-    except csv.Error:
+        cells = next(csv.reader(lines, delimiter=separator, skipinitialspace=True, strict=True))
+    except csv.Error:  # the quote that opens a later cell has closed this one
         return True
-    return False
+    # Two ditto marks are valid CSV, but then each line has the cells of a whole row.
+    return all(line.count(separator) >= len(cells) - 1 > 0 for line in lines if line)
 
 
 def _clean(cell: str) -> str:
