@@ -20,18 +20,6 @@ New = Callable[..., Cluster]
 NOTHING = "i-0123456789abcdef0"
 
 
-class TimeOf(FakeClock):
-    """A fake clock that also advances the cloud's time."""
-
-    def __init__(self, server: Ec2Server) -> None:
-        super().__init__()
-        self.server = server
-
-    def sleep(self, seconds: float) -> None:
-        super().sleep(seconds)
-        self.server.skip(seconds)
-
-
 def later(cluster: Cluster, ids: Sequence[str]) -> BotoCloudProvider:
     """Return a new provider that knows the instances only from the cluster record."""
     record = cluster.record

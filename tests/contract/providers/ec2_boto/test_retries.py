@@ -24,11 +24,6 @@ CONSOLE = f"""\x1b[0mDebian GNU/Linux 13\r
 login: """
 
 
-def get_client_messages(caplog: pytest.LogCaptureFixture) -> list[str]:
-    """Return the client's log messages, ignoring those from other tests' clusters."""
-    return [record.message for record in caplog.records if record.module == "connection"]
-
-
 def test_unreachable_endpoint_is_reported_with_its_url(new: New) -> None:
     cluster = new(clock=FakeClock(), config={"ec2_url": "http://127.0.0.1:1"})
     with pytest.raises(CloudProviderError) as caught:

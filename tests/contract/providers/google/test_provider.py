@@ -25,7 +25,6 @@ from elasticluster.exceptions import (
     InstanceNotFoundError,
     QuotaError,
     SubnetError,
-    ThrottledError,
     UnsupportedError,
 )
 from elasticluster.model import ImageRequest, NodeState
@@ -98,7 +97,7 @@ def test_api_errors_are_reported_with_hints(
 def test_throttled_call_is_retried(cloud: Google, orders: Orders) -> None:
     cloud.server.refuse("instances.bulkInsert", 403, "rateLimitExceeded", "Quota exceeded for quota metric")
     assert not cloud.provider().create_instances(orders.new(names=("a",)).request).failures
-    assert issubclass(ThrottledError, CloudProviderError)
+    assert cloud.server.calls["instances.bulkInsert"] == 2
 
 
 def test_instance_properties_match_configuration(cloud: Google, orders: Orders) -> None:
