@@ -53,7 +53,7 @@ class Disks:
         return any(self.holds_results(name, self._runs / name / "work", Path("/")) for name in runs)
 
     def holds_results(self, run: str, start: Path, *directories: Path) -> bool:
-        """Check whether `start` leads to own files in the `directories` that are newer than a run."""
+        """Check whether `start` leads to local files in `directories` that changed since a run began."""
         homes = list_homes()
         elsewhere = [mount for mount in list_network_mounts() if not is_within(self._runs, mount)]
         with contextlib.suppress(FileNotFoundError):  # not submitted yet, or ended
@@ -99,7 +99,7 @@ def main(
     since: int = 0,
     runs: Sequence[str] = (),
 ) -> None:
-    """Report the paths that lead to scratch space, and those `targets` of links that lead to any own file.
+    """Report the `paths` that lead to scratch space, and the link `targets` that lead to local files.
 
     With `since`, only the targets are checked, and only for files that have changed since then.
     `runs` names the unfinished runs, as opposed to those whose directories were kept.

@@ -111,7 +111,7 @@ class Stop(Command):
         return lines
 
     def _wants_backup(self, plan: Shutdown) -> bool:
-        """Only a clear no declines the offer."""
+        """Return whether to make a final backup. At the prompt, any answer except no accepts it."""
         params = self.params
         if params.backup or params.no_backup or params.yes or plan.backup is None or plan.backup.unknown:
             return bool(params.backup)

@@ -889,7 +889,7 @@ class Cluster(DictAccessMixin):
         """Give each guest their own copy, as ``cp --each-guest`` does. Their changes are never overwritten.
 
         Raises:
-            ElastiClusterError: there are no guests, or the copy failed for some. The others were served.
+            ElastiClusterError: there are no guests, or the copy failed for some. The others got their files.
         """
         return _access.hand_out(self._handle, source, destination, exclude)
 

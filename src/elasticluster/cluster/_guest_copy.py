@@ -79,7 +79,7 @@ def upload_to_guests(
 
     Raises:
         UsageError: a path is invalid, or the cluster has no guests.
-        ClusterError: the copy failed for some guests. The others were served.
+        ClusterError: the copy failed for some guests. The others got their files.
     """
     from elasticluster.ssh.copy import check_local_sources
     from elasticluster.ssh.guest_copy import GuestUpload, hash_source

@@ -30,7 +30,10 @@ _FAILED, _RECOVERED = "scaling_failed", "scaling_recovered"
 
 @dataclass(frozen=True, slots=True)
 class _Sender:
-    """A place that sends `events`. `argv` sends a test message from `node`; no node means this computer."""
+    """A source of notifications about `events`.
+
+    `argv` sends a test message from `node`. If `node` is empty, the source is this computer.
+    """
 
     name: str
     events: str
@@ -91,7 +94,7 @@ def _send_test_message(handle: Handle, source: _Sender) -> str:
 
 
 def send_test_messages(handle: Handle) -> list[str]:
-    """Send a test message from each place that sends notifications. Return those, the coordinator first."""
+    """Send a test message from each source of notifications. Return their names, the coordinator first."""
     errors = {source: _send_test_message(handle, source) for source in _list_senders(handle)}
     if failed := [source.name for source, error in errors.items() if error]:
         lines = (

@@ -178,7 +178,10 @@ def _identify(problem: Problem) -> tuple[str, str, str]:
 
 
 def _omit_line_numbers(problems: Iterable[Problem]) -> Iterator[Problem]:
-    """Remove the numbers of lines that were never written. A problem in another file has no section."""
+    """Remove the line numbers from a rejected edit's problems, because those lines were never written.
+
+    A problem without a section is in another file, and keeps its line number.
+    """
     return (replace(item, at=Position(item.at.path)) if item.section else item for item in problems)
 
 

@@ -205,7 +205,7 @@ class TemplateEditor:
         return entries[key if key in entries else written].text
 
     def _list_entries(self, section: str, key: str) -> list[Entry]:
-        """Return the entries that set a key under any of its names, the one that applies first."""
+        """Return the entries that set a key under any of its names, in order of precedence."""
         if section not in self.document.sections:
             return []
         names = {key}

@@ -105,9 +105,10 @@ def find_unused_variables(
 
 
 def find_overridden(entry: Entry, others: Sequence[Entry]) -> Iterator[Problem]:
-    """Yield a warning for a value for all kinds, if the `others` replace it on every kind that uses it.
+    """Yield a warning if a value is set for all kinds, but each kind that uses it has its own in `others`.
 
-    An override is meant to replace the files' values, and :mod:`overrides` reports the reverse.
+    There is no warning if only one side comes from ``--set``. An override is meant to replace the files'
+    values, and :mod:`overrides` reports a file's value that hides an override.
     """
     if others and all((other.at == OVERRIDE) == (entry.at == OVERRIDE) for other in others):
         places = ", ".join(dict.fromkeys(f"{other.key} at {other.at}" for other in others))

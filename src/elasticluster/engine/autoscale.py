@@ -146,7 +146,7 @@ class _Executor:
         self._context.tell(event)
 
     def _free_quota(self) -> bool:
-        """Delete the image builders, which jobs need less than workers. Return whether that has worked."""
+        """Delete the image builders, so that workers can use their quota. Return whether they are gone."""
         cluster, context = self.load(), self._context
 
         def is_free() -> bool:

@@ -113,7 +113,11 @@ def omit_builders(cluster: ClusterRecord, instances: Iterable[Instance]) -> list
 
 
 def _is_builder(cluster: ClusterRecord, tags: Tags) -> bool:
-    """Not every cloud tags an instance with its name, and a program can give a node any name."""
+    """Return whether an instance's tags are those of an image builder.
+
+    The name is not enough: some clouds do not tag an instance with it, and a program can give a node a
+    builder's name.
+    """
     build = cluster.image_builds.get(tags.kind)
     return bool(build and build.batch == tags.batch) or (
         is_builder(tags.node) and not cluster.node(tags.node)

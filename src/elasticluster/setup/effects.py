@@ -91,7 +91,7 @@ class VariableEffects:
         self._schema = SetupSchema(settings)
 
     def list_groups(self, name: str) -> list[str]:
-        """Return the groups in which a variable takes effect; empty if it does on any node or none."""
+        """Return the groups in which a variable takes effect; empty if that is everywhere or nowhere."""
         return [*next((reader.groups for reader in self._find_readers(name)), ())]
 
     def select_kinds(self, name: str, kinds: Iterable[str]) -> list[str]:
@@ -168,7 +168,7 @@ class VariableEffects:
         ]
 
     def _list_obstacles(self, reader: _Reader, kind: str) -> Iterator[str]:
-        """Yield the conditions that a kind does not meet. A Jinja expression may meet any."""
+        """Yield the conditions that a kind does not meet. A Jinja expression is assumed to meet them."""
         defaults = {name: spec.get("default") for name, spec in read_argument_specs(reader.folder).items()}
         values = {**defaults, **self._variables[kind]}
         if reader.ignored:

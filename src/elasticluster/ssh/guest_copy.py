@@ -72,7 +72,7 @@ class GuestDownload(Copier):
         return listing._replace(entries=entries, omissions=omissions._replace(inaccessible=unsearched))
 
     def _copy(self, pending: Mapping[Entry, str], listing: Listing) -> dict[str, str]:
-        """An empty directory would look like a submission, so none is created."""
+        """Copy nothing if the guest has no files, because an empty directory would look like a submission."""
         return super()._copy(pending, listing) if self.has_files else {}
 
     def _request(
@@ -84,6 +84,6 @@ class GuestDownload(Copier):
 
 
 def _leads_to(link: Entry, paths: Container[str]) -> bool:
-    """Return whether a link leads to one of `paths`, also on this computer."""
+    """Return whether a link's target is one of `paths`, and still will be in the local copy."""
     target = posixpath.normpath(posixpath.join(posixpath.dirname(link.path), link.link))
     return link.link == posixpath.normpath(link.link) and target in paths

@@ -45,7 +45,10 @@ def _list_version_8(cluster: dict[str, Json]) -> _Additions:
 
 
 def _list_version_9(cluster: dict[str, Json]) -> _Additions:
-    """A cluster that is not ready still has working settings, unless its last setup failed on some node."""
+    """Yield the fields that version 9 added.
+
+    A cluster that is not ready still has working settings, unless its last setup failed on some node.
+    """
     nodes = [*_find(cluster, "nodes")]
     failures = [node["failure"] for node in nodes if isinstance(node.get("failure"), dict)]
     has_failed = any(failure.get("layer") in ("setup", "check") for failure in failures)
@@ -68,7 +71,11 @@ def _list_version_9(cluster: dict[str, Json]) -> _Additions:
 
 
 def _find_flush_time(cluster: dict[str, Json], node: dict[str, Json]) -> Json:
-    """Earlier releases had flushed a paused node, unless a limit paused it or it may have been resumed."""
+    """Return `uploads_checked` for a node in an earlier release's record.
+
+    Those releases flushed the uploads of each node that they paused. That says nothing about a node that a
+    limit paused, or that may have been resumed.
+    """
     ledger = next(iter(_find(cluster, "ledger")), {})
     uptime = next(iter(_find(ledger, "uptime")), {})
     running = (*_find(ledger, "meters"), *_find(uptime, "since"))

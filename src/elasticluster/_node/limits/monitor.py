@@ -196,7 +196,11 @@ class Sampler:
         return next(filter(None, found), "")
 
     def _has_new_session(self) -> bool:
-        """Return whether a user has started an SSH session. An old autoscaler's must not pass for that."""
+        """Return whether a user has started an SSH session.
+
+        Older releases do not mark their own sessions, so all sessions are ignored for a while after one of
+        their queries.
+        """
         if has_unmarked_query(self._processes):
             self._old_client_seen = self._sampled
         has_started = self._sessions is not None and self._sessions.has_started()

@@ -18,9 +18,9 @@ ROUNDING = 1  # second; schedulers report whole seconds
 class Probe:
     """A role's script, as listed in ``monitor.json``.
 
-    A status script or an activity script reports running jobs, the time of the last activity, or both. A
-    demand script reports queued jobs, and is run only while the autoscaler can add nodes for them, which
-    it shows by touching the file `heartbeat`.
+    A status or activity script reports running jobs, the time of the last activity, or both. A demand script
+    reports queued jobs. It runs only while the autoscaler keeps touching the file `heartbeat`, which shows
+    that it can add nodes for those jobs.
     """
 
     def __init__(self, config: dict[str, Any], now: float, heartbeat: Path) -> None:

@@ -171,8 +171,8 @@ def _create_tree(root: Path, entries: Sequence[Entry]) -> dict[str, str]:
 def _choose_mode(path: Path, entry: Entry) -> int:
     """Return the mode to create `path` with, which the umask or a default ACL then restricts.
 
-    In a group's directory, the group may write whatever it may read, so private files stay private. The
-    class's directory is there to be read, so nothing in it is private.
+    In a group's shared directory, a file that the group can read also becomes group-writable, and a private
+    file stays private. In the class's directory, everything is readable by all users.
     """
     if is_within(path, _CLASS_FILES):
         return 0o755 if entry.mode & stat.S_IXUSR else 0o644

@@ -30,7 +30,10 @@ def leads_nowhere(error: OSError) -> bool:
 
 
 def identify(path: Path) -> str:
-    """Return a value that only the containers of one host can share, or an empty string for no file."""
+    """Return a file's boot ID, device and inode, or an empty string if it does not exist.
+
+    Two nodes get the same value only if they are containers on one host and share the file.
+    """
     with contextlib.suppress(OSError):
         info = path.stat()
         return f"{Path('/proc/sys/kernel/random/boot_id').read_text().strip()}:{info.st_dev}:{info.st_ino}"

@@ -21,7 +21,7 @@ class Receipts:
     loses no work.
 
     Attributes:
-        kept: the guest's own versions that stand in the way of something that they have never received.
+        kept: the guest's own files that were left in place instead of something newly handed out.
         has_news: whether anything is to be created or replaced.
     """
 

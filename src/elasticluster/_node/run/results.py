@@ -131,7 +131,7 @@ class Results:
             self._eventful.add(name)
 
     def _needs_copy(self, link: Found, other_name: str) -> bool:
-        """Return whether ``--fetch`` wants files behind a link that it does not get under `other_name`."""
+        """Return whether ``--fetch`` selects files behind a link that are not fetched under `other_name`."""
         if self._wanted(link.entry.path):
             return not (other_name and self._wanted(other_name))
         return link.real.is_dir() and self._wanted.leads_through(link.entry.path)
@@ -159,7 +159,7 @@ class Results:
             parents.add(name.rpartition("/")[0])
 
     def _retarget(self, link: Found) -> str:
-        """Return the text for a link that is listed under another path than its own."""
+        """Return the target to store for a link that is listed under a different path than its own."""
         name, other_name = link.entry.path, self._names.get(link.real, link.entry.path)
         if other_name != name and link.real.is_dir() and link.real.stat().st_ctime_ns >= self._since:
             return os.path.relpath(self._root / other_name, (self._root / name).parent)

@@ -53,7 +53,7 @@ class Omissions(NamedTuple):
 
 
 def _is_bookkeeping(path: Path) -> bool:
-    """Return whether a path is one of root's on a volume, which users cannot copy or restore."""
+    """Return whether a path holds root's metadata on a volume, which users cannot copy or restore."""
     if path.name in ("lost+found", ".elasticluster"):
         return not os.access(path, os.R_OK)
     return path.name.startswith(".elasticluster-job-ids-")

@@ -19,7 +19,10 @@ from elasticluster.playbooks.nodelib import run
 
 
 def _is_copy(entry: Entry, recorded: Sequence[Any]) -> bool:
-    """Return whether a fingerprint is that of this entry's upload. The umask affects all but files."""
+    """Return whether a fingerprint matches the uploaded copy of an entry.
+
+    Permissions are compared only for regular files, because the umask changes those of the rest.
+    """
     mode, *rest = recorded[:-1]
     is_same_kind = mode == entry.mode if stat.S_ISREG(mode) else stat.S_IFMT(mode) == stat.S_IFMT(entry.mode)
     return is_same_kind and rest == [entry.size, entry.mtime, entry.link]

@@ -60,7 +60,10 @@ def _keep_guests(old: Json, new: Json) -> Json:
 
 
 def _keep_mounts(old: Json, new: Json) -> Json:
-    """Treat fstab entries like buckets: only one with neither its source nor its mount point is revoked."""
+    """Return the old fstab entries whose source or mount point is still listed, as for buckets.
+
+    An entry that the edit makes read-only is returned in its new form.
+    """
     entries, kept = [line.split() for line in new], []
     for line in old:
         source, mount, *_ = line.split()
@@ -102,7 +105,10 @@ def revoke_variables(working: Mapping[str, Json], edited: Mapping[str, Json]) ->
 
 
 def _revoke(name: str, working: Json, edited: Json) -> Json:
-    """Values that only Ansible can evaluate cannot be compared, so any edit of them counts as revoking."""
+    """Return a variable's `working` value without the access that the `edited` one removes.
+
+    Jinja expressions cannot be compared, so an edit that involves one applies in full, except to mounts.
+    """
     if is_template(working) or is_template(edited):
         return working if name == "common_mounts" else edited  # a mistyped mount would break every new node
     try:
@@ -122,7 +128,11 @@ def revoke_buckets(working: NodeStorage, edited: NodeStorage) -> NodeStorage:
 
 
 def _revoke_bucket(bucket: Bucket, edited: Sequence[Bucket]) -> Bucket | None:
-    """A bucket with a new name or a new mount point is not revoked: jobs need it if that was a typo."""
+    """Return a bucket with the access that the edit leaves it, or None if the edit removes it.
+
+    Changing only its name or only its mount point does not remove it. That may be a typo, and jobs would
+    still need the bucket.
+    """
     same = [item for item in edited if (item.service, item.path) == (bucket.service, bucket.path)]
     successors = [item for item in edited if item.mount == bucket.mount] or same
     if not successors:

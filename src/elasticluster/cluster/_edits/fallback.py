@@ -45,7 +45,10 @@ def judge_kinds(record: ClusterRecord, names: Collection[str]) -> tuple[set[str]
 
 
 def settle(record: ClusterRecord, worked: Collection[str], failed: Collection[str]) -> ClusterRecord:
-    """Return the record with the fallback's settings for the `failed` kinds. Neither set stays untested."""
+    """Return the record with the fallback's settings for the `failed` kinds.
+
+    The kinds in `worked` and `failed` no longer count as untested.
+    """
     fallback = record.fallback
     if fallback is None:
         return record
@@ -57,7 +60,10 @@ def settle(record: ClusterRecord, worked: Collection[str], failed: Collection[st
 
 
 def follow(mirror: ClusterRecord, remote: ClusterRecord) -> ClusterRecord:
-    """Repeat on a mirror what the frontend has settled, using only the mirror's own settings."""
+    """Update a mirror with the kinds on which the frontend has tested the edit.
+
+    Settings are restored from the mirror's own fallback, and never copied from the frontend's record.
+    """
     untested = remote.fallback.kinds if remote.fallback else ()
     settled = {kind for kind in mirror.fallback.kinds if kind not in untested} if mirror.fallback else set()
     differing = {kind for kind in settled if _differs(mirror.node_settings, remote.node_settings, kind)}

@@ -78,7 +78,7 @@ def switch_settings(record: ClusterRecord, settings: NodeSettings) -> ClusterRec
 
 
 def hold_back(record: ClusterRecord, working: NodeSettings, *, keep_sizes: bool) -> NodeSettings:
-    """Return the `working` settings with those of the record's edits that only take something away.
+    """Return the `working` settings, plus the record's edits that revoke access or lower a size.
 
     Args:
         keep_sizes: also apply larger floors and maximums.

@@ -75,7 +75,7 @@ def conclude(handle: Handle, report: Report, names: Collection[str], *, is_parti
 
 
 def review_new_nodes(context: Context, record: ClusterRecord, names: Collection[str]) -> ClusterRecord:
-    """Return the record with the outcome of an autoscaler's nodes, which may be the first with an edit."""
+    """Return the record after the autoscaler has added nodes, undoing an edit that failed on them."""
     worked, failed = fallback.judge_kinds(record, names)
     record = fallback.settle(record, worked, failed)
     if failed and (text := describe_failure(record)):
@@ -97,7 +97,7 @@ def _end(handle: Handle) -> None:
 
 
 def _needs_trial(record: ClusterRecord, working: NodeSettings, *, sets_up: bool) -> bool:
-    """An edit that only revokes access or lowers a size applies in any case."""
+    """Return whether an edit does more than revoke access or lower a size, which always takes effect."""
     edited = record.node_settings
     return not (
         is_same(edited, working) or is_same(edited, hold_back(record, working, keep_sizes=not sets_up))
@@ -105,7 +105,10 @@ def _needs_trial(record: ClusterRecord, working: NodeSettings, *, sets_up: bool)
 
 
 def has_succeeded(report: Report, names: Collection[str]) -> bool:
-    """A cluster can be ready although setup has failed on every node of a kind that it can do without."""
+    """Return whether the setup worked on at least one named node of each kind that it was tried on.
+
+    The verdict alone does not show that: a cluster can be ready without any node of an optional kind.
+    """
     nodes = [node for node in report.cluster.nodes if node.name in names]
     failed = {node.kind for node in nodes if node.failure and node.failure.layer in fallback.SETUP_LAYERS}
     worked = {node.kind for node in nodes if node.state in SET_UP}
@@ -113,7 +116,10 @@ def has_succeeded(report: Report, names: Collection[str]) -> bool:
 
 
 def _find_fallback(handle: Handle, record: ClusterRecord, working: NodeSettings) -> NodeSettings:
-    """An autoscaler on the frontend can only return to what its new identity and files allow."""
+    """Return the settings to restore if the edit later fails on a kind that it has not reached.
+
+    An autoscaler on the frontend is limited to those that its new identity and files support.
+    """
     if record.autoscaler and record.autoscaler.enabled and runs_on_frontend(record, handle.cloud_provider):
         return keep_installed(record.with_settings(working), record).node_settings
     return working

@@ -20,7 +20,10 @@ def get_overrides(record: ClusterRecord) -> dict[str, str]:
 
 
 def list_failed_overrides(record: ClusterRecord) -> dict[str, str]:
-    """Return the values of a failed ``--set`` that the cluster has not kept. A removal's is empty."""
+    """Return the values of a failed ``--set`` that the cluster has not kept.
+
+    If the command tried to remove an override, its value is an empty string.
+    """
     waiting = record.waiting_edit
     return _list_changed_overrides(record, waiting.settings) if waiting and waiting.failed else {}
 

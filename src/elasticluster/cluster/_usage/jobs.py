@@ -104,7 +104,10 @@ def _merge(stored: Sequence[Job], report: JobReport, running: str) -> list[Job]:
 
 
 def _exclude_pauses(reported: Iterable[Job], stored: Iterable[Job]) -> Iterator[Job]:
-    """Keep the elapsed time of the runs that a pause ended, which a scheduler notices only after `resume`."""
+    """Yield the reported jobs, with the stored elapsed time for those that a pause ended.
+
+    A scheduler notices their end only after `resume`, so its own figure includes the pause.
+    """
     elapsed = {
         (job.system, job.id, job.started): job.elapsed
         for job in stored

@@ -99,7 +99,10 @@ def count_spans(survey: Survey, stops: Mapping[str, Stop]) -> ClusterRecord:
 
 
 def _count_node(tally: Tally, survey: Survey, node: NodeRecord, stop: Stop) -> bool:
-    """Count a node's spans. Return whether it may have had others, as clouds report only the last start."""
+    """Add a node's spans to the tally, and return whether there is a gap.
+
+    A gap means that the node may have run at other times too, because clouds report only its last start.
+    """
     spans, meter = survey.list_spans(node), survey.meters.get(node.name)
     has_gap = not meter and (node.name in survey.new or bool(spans and not spans[0].is_ours))
     if not spans:
@@ -180,7 +183,7 @@ def note_failed_starts(cluster: ClusterRecord, names: Iterable[str]) -> ClusterR
 
 
 def note_nodes(cluster: ClusterRecord, now: float) -> ClusterRecord:
-    """Close the spans of the nodes that a record no longer has, or that it has as failed to start.
+    """Close the spans of removed nodes, and delete those of nodes that failed to start.
 
     A node that is recorded as paused may still be running, so its span is left to the pause itself.
     """
@@ -210,7 +213,10 @@ def note_builder_stop(
 def note_builders(
     cluster: ClusterRecord, builders: Mapping[str, Instance] | None, now: float, *, bills_stopped: bool
 ) -> ClusterRecord:
-    """Count the time of the image builders, given those that the cloud lists by kind, if it has answered."""
+    """Add the time of the image builders to the totals.
+
+    `builders` has the listed ones by kind, or is None if the cloud did not answer.
+    """
     for kind, build in cluster.image_builds.items():
         builder, latest = (builders or {}).get(kind), min(now, build.deadline)
         if not build.since and builder and builder.started_at > build.captured > 0:  # started from outside

@@ -37,7 +37,7 @@ def find_underpriced(cluster: ClusterRecord, provider: object) -> list[NodeSpec]
 
 
 def add_prices(cluster: ClusterRecord, provider: object, specs: list[NodeSpec], now: float) -> ClusterRecord:
-    """Return the record with the prices of flavors that instances have been given behind its back."""
+    """Return the record with prices for `specs`, whose flavors were set outside ElastiCluster."""
     lookup = PriceLookup()
     if has_prices(provider):
         lookup.request(provider, specs, now)

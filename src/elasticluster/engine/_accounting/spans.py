@@ -59,7 +59,7 @@ class Sightings:
 
     @property
     def changed(self) -> bool:
-        """Whether there is enough news to save them again."""
+        """Whether the spans need saving. A later `seen` alone counts only after `_SAVE_INTERVAL`."""
         return any(
             (old := self._saved.get(key)) is None
             or old._replace(seen=spans[-1].seen) != spans[-1]
@@ -106,7 +106,7 @@ class Sightings:
             self.update(key, off=now)
 
     def note_stop(self, key: str, time: float) -> None:
-        """Note that an instance ran until `time`, unless it was seen otherwise."""
+        """Date the end of an instance's last span, unless a listing contradicts `time`."""
         last = self.last(key)
         if last.seen - PRECISION <= time <= (last.off or time):
             self.update(key, seen=time, off=time)

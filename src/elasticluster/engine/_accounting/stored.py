@@ -76,7 +76,7 @@ class Tally:
         self._is_unpriced |= hourly is None and seconds > 0
 
     def add_surcharge(self, seconds: float, counted: float | None, *possible: float | None) -> None:
-        """Raise the upper bound for time that was added at one rate, but may have had any of the others."""
+        """Raise the upper bound for time that was added at `counted`, but may have had a `possible` rate."""
         if counted is not None and seconds > 0:
             highest = max([counted, *filter(None, possible)])
             self._cost[Certainty.POSSIBLE] += (highest - counted) * seconds / HOUR

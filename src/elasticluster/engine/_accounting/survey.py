@@ -96,7 +96,10 @@ class Survey:
         return [span._replace(seen=max(span.seen, span.start)) for span in spans if span.start]
 
     def list_unpriced(self) -> list[NodeSpec]:
-        """Return the specs that uncounted spans need a price for, unless their meter has none either."""
+        """Return the specs whose prices are missing for the uncounted spans.
+
+        Nodes whose meters have no price either are skipped.
+        """
         nodes = {
             (node.kind, flavor): node
             for node in self.nodes
@@ -112,7 +115,10 @@ class Survey:
         return name in self.cluster.ledger.meters if name in self.meters else tracks_cost(self.cluster)
 
     def list_rates(self, node: NodeRecord, spans: Sequence[Span]) -> list[float | None]:
-        """Return the price of each span's flavor. The meter's price holds unless a list has a better one."""
+        """Return the hourly rate of each span.
+
+        The meter's own span keeps the meter's rate, unless the node's price depends on its flavor.
+        """
         cluster, meter = self.cluster, self.meters.get(node.name)
         if not self.is_priced(node.name):
             return [0] * len(spans)
@@ -129,6 +135,6 @@ class Survey:
 
 
 def _is_new_run(span: Span, counted: float) -> bool:
-    """Return whether a span is more than the shutdown of a node that was counted just before it stopped."""
+    """Return whether a span is a further run, rather than the shutdown of one that has been counted."""
     outlasted_shutdown = span.seen > counted and span.off > counted + SHUTDOWN_SECONDS
     return not span.off or span.start > counted or outlasted_shutdown

@@ -90,9 +90,9 @@ def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: S
 
 
 def is_lost_at_power_off(provider: object, spec: NodeSpec, paths: Collection[str]) -> bool:
-    """Return whether a node's unsaved data would not survive a pause.
+    """Return whether a pause would lose a node's unsaved data.
 
-    `paths` are its unsaved results. Uploads wait on its boot disk.
+    That data is the pending uploads on its boot disk, and the results at `paths`.
     """
     return bool(_get_effect(provider, spec).loss or (paths and erases_scratch(provider)))
 

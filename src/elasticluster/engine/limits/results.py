@@ -22,7 +22,10 @@ def list_volatile_directories(cluster: ClusterRecord, provider: object, node: No
 
 
 def list_result_probes(cluster: ClusterRecord, provider: object, node: NodeRecord) -> list[Probe]:
-    """An autoscaler takes an elastic worker that has powered itself off for lost, and destroys it."""
+    """Return the probe that keeps the default idle limit from erasing results on a node, if it needs one.
+
+    An elastic worker's whole disk is at risk, because the autoscaler destroys a worker that has powered off.
+    """
     if not cluster.limits.default_idle:
         return []
     volatile = ["/"] if node.kind in cluster.elastic else list_volatile_directories(cluster, provider, node)

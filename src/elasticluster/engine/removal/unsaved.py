@@ -86,7 +86,7 @@ def recall_unsaved(cluster: ClusterRecord, node: NodeRecord) -> Unsaved:
 
 
 def mark_checked(node: NodeRecord, now: float) -> NodeRecord:
-    """Return a node that a pause has checked and stopped. Without host keys, it could not be asked."""
+    """Record that a pause has checked and stopped a node, unless it has no host keys to connect with."""
     return replace(node, uploads_checked=now) if node.host_keys else node
 
 

@@ -41,7 +41,10 @@ class Program(NamedTuple):
 
 
 class ActionModule(_SCRIPT_PLUGIN["ActionModule"]):  # type: ignore[misc,valid-type]
-    """Saves a fork, an SSH session, a ``sudo`` and usually a Python interpreter for each further step."""
+    """Runs several steps in one task.
+
+    Each further step saves a fork, an SSH session, a ``sudo`` and usually a Python interpreter.
+    """
 
     _supports_check_mode = True
 

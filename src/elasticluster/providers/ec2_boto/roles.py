@@ -192,7 +192,10 @@ class Roles:
         return found  # noqa: RET504 - the block may be left early
 
     def _create(self, action: str, name: str, work: Callable[[Any], object]) -> None:
-        """Make a call that may precede the propagation of an earlier one, or repeat a lost one."""
+        """Make an IAM call that creates something, and retry while its prerequisites are not visible yet.
+
+        If it already exists, the reply to an earlier attempt was lost, so that counts as success.
+        """
         with contextlib.suppress(ExistsError):
             self._cloud.retry(lambda: self._call(action, name, work), errors.is_missing, self._cloud.patience)
 
