@@ -54,7 +54,7 @@ class Course:
         ]
         options = ["--name=physics", "--system=classroom", f"--image={image}"]
         self.run("init", "docker", *options, *(f"--set={setting}" for setting in settings))
-        assert "is not enforced" not in self.run("start", "physics")
+        assert "common_user_disk" not in self.run("start", "physics")  # containers have no quotas
 
     def run(self, *args):
         result = self.teacher.run(*map(str, args), timeout=2400)
