@@ -9,6 +9,15 @@ import pytest
 from elasticluster.playbooks.nodelib import Result
 from elasticluster.playbooks.software.roles.jupyterhub.files import switch, upgrade
 
+EXIT_LOG = """\
+[C 2027-01-15 09:00:10.000 JupyterHub app:3872] Failed to start proxy
+    Traceback (most recent call last):
+    {}
+[I 2027-01-15 09:00:10.100 JupyterHub proxy:900] Cleaning up proxy[71]...
+2027-01-15T09:00:10.200Z [ConfigProxy] warn: Terminated
+"""
+TIMED_OUT = "TimeoutError: Server at 127.0.0.1:8000 didn't respond in 10 seconds"
+
 
 class PowerFailure(BaseException):
     pass
@@ -20,6 +29,7 @@ class Node:
     def __init__(self, root, monkeypatch):
         self.hub, self.proxy, self.database = root / "hub", root / "proxy", root / switch.DATABASE[0]
         self.running, self.is_broken, self.migrates = "old", False, True
+        self.exits, self.log = [], ""  # the exception that ends each of the new hub's first starts
         self.database.write_text("old")
         for prefix in (self.hub, self.proxy):
             for directory, version in ((prefix, "old"), (switch.get_new(prefix), "new")):
@@ -38,6 +48,10 @@ class Node:
         elif "start" in command:
             version = (self.hub / "version").read_text()
             self.running = "" if self.is_broken and version == "new" else version
+            if self.exits and version == "new":
+                self.running, self.log = "", EXIT_LOG.format(self.exits.pop(0))
+        elif command[0] == "journalctl":
+            return Result(0, self.log, "", "", timed_out=False)
         elif command == ("probe",):
             return Result(0, "", "", "" if self.running else "connection refused", timed_out=False)
         elif "upgrade-db" in command and self.migrates:
@@ -131,4 +145,23 @@ def test_failure_claims_the_previous_version_only_if_it_is_back(tmp_path, monkey
     with pytest.raises(switch.UpgradeError) as failure:
         node.set_up_without_an_update()
     assert "keeps its previous version" in upgrade.describe_failure(failure.value)
+    assert node.list_versions() == {"old"}
+
+
+def test_hub_that_keeps_giving_up_on_a_slow_proxy_is_upgraded(tmp_path, monkeypatch):
+    node = Node(tmp_path, monkeypatch)
+    node.exits = [TIMED_OUT] * 5
+    node.switch()
+    assert node.list_versions() == {"new"}
+
+
+@pytest.mark.parametrize(
+    ("exception", "seconds"), [("RuntimeError: Proxy failed to start with exit code 1", 600), (TIMED_OUT, 0)]
+)
+def test_rollback_names_the_exception_that_ended_the_hub(tmp_path, monkeypatch, exception, seconds):
+    node = Node(tmp_path, monkeypatch)
+    node.exits = [exception] * 2
+    monkeypatch.setattr(switch, "TIMEOUT", seconds)
+    with pytest.raises(switch.UpgradeError, match=f"exited: {exception}"):
+        node.switch()
     assert node.list_versions() == {"old"}

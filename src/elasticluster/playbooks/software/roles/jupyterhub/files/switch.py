@@ -10,8 +10,10 @@ from __future__ import annotations
 import errno
 import filecmp
 import os
+import re
 import shlex
 import shutil
+import time
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
@@ -84,11 +86,21 @@ def migrate_database(hub: Path) -> None:
         saved.unlink()
 
 
+def read_cause(invocation: str) -> str:
+    """Return the last exception that a service has logged, or else its last message."""
+    run("journalctl", "--sync", timeout=TIMEOUT)
+    log = run("journalctl", "--output=cat", f"_SYSTEMD_INVOCATION_ID={invocation}", timeout=TIMEOUT)
+    lines = [line.strip() for line in log.stdout.splitlines() if "[ConfigProxy]" not in line]
+    exceptions = [line for line in lines if re.match(r"[\w.]*(Error|Exception): ", line)]
+    return (exceptions or lines or ["it logged nothing"])[-1]
+
+
 def try_to_start(service: str, probe: str) -> str:
-    """Start a service and wait until it is ready. If it exits instead, return its last message."""
+    """Start a service and wait until it is ready. If it exits instead, return the cause."""
 
     def query(name: str) -> str:
-        return run("systemctl", "show", "--value", f"--property={name}", service).stdout.strip()
+        command = ("systemctl", "show", "--value", f"--property={name}", service)
+        return run(*command, timeout=TIMEOUT).stdout.strip()
 
     def is_running() -> bool:
         return query("ActiveState") == "active" and query("InvocationID") == invocation
@@ -100,17 +112,21 @@ def try_to_start(service: str, probe: str) -> str:
     invocation = query("InvocationID")
     if not poll(is_settled, TIMEOUT, delay=1):
         raise UpgradeError(f"{service} did not respond within {TIMEOUT} seconds")
-    if is_running():
-        return ""
-    log = run("journalctl", "--lines=1", "--output=cat", f"_SYSTEMD_INVOCATION_ID={invocation}")
-    return f"{service} exited: {log.stdout.strip()}"
+    return "" if is_running() else f"{service} exited: {read_cause(invocation)}"
 
 
 def start(services: Collection[str], probe: str) -> None:
-    """Start each service. It gets a second try, because on a busy node the hub gives up on its proxy."""
+    """Start each service. It gets a second try, and more if it has only timed out.
+
+    The hub may still have an earlier release's configuration, which gives the proxy ten seconds to start.
+    """
     for service in services:
-        if error := try_to_start(service, probe) and try_to_start(service, probe):
-            raise UpgradeError(error)
+        deadline, is_first_try = time.monotonic() + TIMEOUT, True
+        while error := try_to_start(service, probe):
+            is_slow = "TimeoutError" in error and time.monotonic() < deadline
+            if not (is_first_try or is_slow):
+                raise UpgradeError(error)
+            is_first_try = False
 
 
 def move_forward(prefixes: Collection[Path], hub: Path) -> None:
