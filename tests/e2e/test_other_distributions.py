@@ -109,6 +109,25 @@ def test_archive_server_is_listening_by_the_time_its_script_exits(shell):
     assert len(shell(f"{script}\nbash -c '</dev/tcp/127.0.0.1/8099'", "/etc/passwd", "8099")) == 64
 
 
+def test_status_notes_security_updates_from_the_cache_until_setup_installs_them(shell, user):
+    def read_notes():
+        status = json.loads(user.run("status", "el", "--json").stdout)
+        return " ".join(note for system in status["systems"] for note in system["notes"])
+
+    shell("cd /srv/repo/files/noarch; rpm --install vulnerable-1-* ordinary-1-*; dnf makecache")
+    shell("find /var/cache/dnf /etc/ssh -exec touch --date=-40days {} +; mv /srv/repo /srv/unreachable")
+    notes = read_notes()
+    shell("mv /srv/unreachable /srv/repo; rpm --erase vulnerable")
+    assert "pending security updates (vulnerable)" in notes
+    assert "for over 30 days" in read_notes()
+
+    shell("rpm --install /srv/repo/files/noarch/vulnerable-1-*")
+    user.ok("config", "set", "el", "global_var_common_update_id=2027-01-15")
+    user.ok("setup", "el")
+    assert shell("rpm --query --queryformat='%{version} ' vulnerable ordinary") == "2 2"
+    assert "security updates" not in read_notes()
+
+
 @pytest.mark.usefixtures("shell")
 def test_failed_setup_reports_unsupported_release(user):
     path = user.home / ".elasticluster/config"

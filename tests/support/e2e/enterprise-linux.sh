@@ -30,12 +30,19 @@ condor=$vendor/25.0/el10/$(uname -m)/release
 for name in epel-release dnf-plugins-core openssh-clients iproute nftables; do build base $name 1; done
 for name in prometheus node-exporter; do build epel/10/Everything $name 1 'Requires: library'; done
 for version in 1 2; do build files slurm $version '' /var/spool/slurm/ctld; done
+for name in vulnerable ordinary; do build files $name 1 && build base $name 2; done
 build crb library 1
 build "$condor" condor 1
 find . -name '*.rpm' -exec rpmsign --define '_gpg_name test@example.org' --addsign {} +
 build "$condor" unsigned 1
 install -D key $vendor/keys/HTCondor-25.0-Key
 for directory in base crb epel/10/Everything "$condor"; do createrepo_c --quiet "$directory"; done
+cat >/tmp/updateinfo.xml <<END
+<updates><update type="security"><id>RLSA-1</id><pkglist><collection>
+<package name="vulnerable" epoch="0" version="2" release="1" arch="noarch"/>
+</collection></pkglist></update></updates>
+END
+modifyrepo_c /tmp/updateinfo.xml base/repodata
 systemd-run --quiet python3 -m http.server --bind 127.0.0.1 --directory /srv/repo 8000
 
 add_repository() { printf '[%s]\nname=%s\ngpgcheck=1\ngpgkey=file:///srv/repo/key\n%b\n' "$1" "$1" "$2" >"/etc/yum.repos.d/$1.repo"; }

@@ -1,12 +1,20 @@
 #!/bin/sh
-# Reports what a node's own files show about updates, without running the slow package manager:
-#   security PACKAGE   for each package that has a newer version in a security archive's list
+# Reports what a node's own files show about updates, without contacting a mirror:
+#   security PACKAGE   for each package that has a security update
 #   stale              if the lists have not been refreshed for 30 days
 #   reboot             if an update takes effect only after a reboot
-lists=/var/lib/apt/lists set_up=/etc/ssh/elasticluster
+lists=/var/lib/apt/lists cache=/var/cache/dnf set_up=/etc/ssh/elasticluster
 [ -e $set_up ] || exit 0
 
-if [ -d $lists ]; then
+report_if_stale() { # DIRECTORY PATTERN
+  { find "$1" -maxdepth 3 -path "$2" -mtime -30; find /etc/ssh/ssh_host_*_key -mtime -30; } 2>/dev/null | grep -q . || echo stale
+}
+
+if [ -e /etc/redhat-release ]; then # plugins may contact a subscription server
+  timeout 10 dnf --cacheonly --noplugins --quiet --setopt='*.skip_if_unavailable=1' \
+    repoquery --upgrades --security --queryformat='security %{name}' 2>/dev/null
+  report_if_stale $cache '*/repodata/*'
+elif [ -d $lists ]; then # apt itself would take seconds
   {
     dpkg-query --show --showformat='Installed: ${Package} ${Architecture} ${Version} ${db:Status-Status}\n'
     find $lists -maxdepth 1 -name '*_dists_*-security_*_Packages*' -exec /usr/lib/apt/apt-helper cat-file {} + |
@@ -20,7 +28,7 @@ if [ -d $lists ]; then
   ' | while read -r package installed available; do
     if dpkg --compare-versions "$installed" lt "$available"; then echo "security $package"; fi
   done | sort -u
-  find $lists /etc/ssh/ssh_host_*_key -maxdepth 1 -mtime -30 2>/dev/null | grep -q . || echo stale
+  report_if_stale $lists '*'
 fi
 
 list_new_kernels() {
