@@ -1,14 +1,18 @@
 """Twenty job scripts, and the commands that job guides teach, on one cluster with `hpc` and `conda`."""
 
+import os
 import re
 import shlex
 import shutil
+import subprocess
+from pathlib import Path
 
 import pytest
 from tests.support.e2e.alerts import ntfy_topic, read_topic, wait_for
 from tests.support.e2e.conda import CONDA_SETTINGS
 from tests.support.e2e.guide_scripts import FILES, PREPARE, SCRIPTS
 from tests.support.e2e.images import hpc_image
+from tests.support.e2e.nodes import container
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mark.requires("micromamba")]
 
@@ -78,6 +82,28 @@ def test_script_runs_or_names_the_setting_to_add(run, name):
 def test_job_mail_arrives_at_notify_url(run, topic):
     run("mail", "#SBATCH --mail-type=FAIL --job-name=doomed\nexit 3")
     wait_for(lambda: any("Name=doomed Failed" in item["message"] for item in read_topic(topic)))
+
+
+def mount_small_disk(node, image):
+    """Mount a file system on the node's /mnt. A container may not use a loop device, so the host does it."""
+
+    def run_as_root(*command):
+        return subprocess.check_output([*(["sudo", "-n"] if os.geteuid() else []), *command], text=True)
+
+    run_as_root("mkfs.ext4", "-q", image, "16M")
+    device = run_as_root("losetup", "--find", "--show", image).strip()
+    try:
+        number = Path(device).stat().st_rdev
+        mount = f"mknod /dev/small b {os.major(number)} {os.minor(number)} && mount /dev/small /mnt"
+        run_as_root("nsenter", f"--target={node.attrs['State']['Pid']}", "--mount", "sh", "-c", mount)
+    finally:
+        run_as_root("losetup", "--detach", device)  # takes effect once it is unmounted
+
+
+def test_filling_disk_is_reported_at_notify_url(user, engine, topic, tmp_path):
+    mount_small_disk(container(engine, user, "frontend001"), tmp_path / "disk")
+    user.ssh("yes | sudo dd of=/mnt/ballast || true", "lab")
+    wait_for(lambda: any(re.search(r"/mnt is \d+% full", item["message"]) for item in read_topic(topic)))
 
 
 def test_seff_shows_the_memory_that_a_job_used(user, topic):

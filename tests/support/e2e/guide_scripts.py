@@ -59,6 +59,7 @@ _THREADS = "export OMP_NUM_THREADS=$SLURM_CPUS_PER_TASK\n"
 _GREETING = 'echo "Job $SLURM_JOB_NAME ran as $USER"'
 
 SCRIPTS = {
+    # Princeton University
     "python": Script(
         f"--job-name=solve; {_ONE}; --cpus-per-task=1; --mem-per-cpu=4G; --time=00:10:00; {_MAIL}",
         "module purge\nmodule load anaconda3/2026.7\npython -c 'print(6 * 7)'",
@@ -85,6 +86,7 @@ SCRIPTS = {
         "config set lab compute.flavor=FLAVOR",
         rejected=True,
     ),
+    # Yale University
     "minimal": Script("--job-name=first; --time=10:00", _GREETING, "Job first ran as debian"),
     "openmp": Script(
         "--output=threads.txt; --ntasks=1; --cpus-per-task=4; --time=10:00",
@@ -97,12 +99,18 @@ SCRIPTS = {
         "module load miniconda\nsource activate study\necho in $CONDA_DEFAULT_ENV",
         "in study",
     ),
+    "conda-activate": Script(
+        "--cpus-per-task 4; --mem-per-cpu=6000",
+        "module reset\nmodule load miniconda\nconda activate study\necho in $CONDA_DEFAULT_ENV",
+        "in study",
+    ),
     "hybrid-on-forty-cpus": Script(
         "--ntasks=8; --cpus-per-task=5; --nodes=2; --time=10:00",
         f"{_THREADS}mpirun ~/ranks",
         "config set lab compute.flavor=FLAVOR",
         rejected=True,
     ),
+    # Aalto University
     "serial-step": Script(
         "--time=00:05:00; --mem=100M; --output=step.out", f"srun {_GREETING}", "ran as debian"
     ),
@@ -126,6 +134,7 @@ SCRIPTS = {
         "config set lab compute_var_slurm_features+=NAME",
         rejected=True,
     ),
+    # University of Sheffield
     "redirections": Script(
         "--mem=5G", "module load apps/gcc/words\nwc -w <input_1 >count; sed 's/$/ words/' count", "3 words"
     ),
@@ -134,11 +143,7 @@ SCRIPTS = {
         f"module load compilers/gcc/5.2\n{_THREADS}~/threads",
         "threads: 4",
     ),
-    "conda-activate": Script(
-        "--cpus-per-task 4; --mem-per-cpu=6000",
-        "module reset\nmodule load miniconda\nconda activate study\necho in $CONDA_DEFAULT_ENV",
-        "in study",
-    ),
+    # University of Colorado Boulder
     "partition-and-qos": Script(
         f"{_ONE}; --time=00:10:00; --partition=atesting; --qos=testing; --output=sample-%j.out",
         f"module purge\nmodule load intel\n{_GREETING}",
