@@ -56,6 +56,8 @@ conda create --quiet --yes --name study
 _ONE = "--nodes=1; --ntasks=1"
 _MAIL = "--mail-type=begin,end; --mail-user=someone@example.org"
 _THREADS = "export OMP_NUM_THREADS=$SLURM_CPUS_PER_TASK\n"
+# mpirun wants a core for each process, so it has to see the CPUs that the test's nodes claim to have.
+_MPIRUN = "HWLOC_SYNTHETIC='core:8 pu:1' mpirun"
 _GREETING = 'echo "Job $SLURM_JOB_NAME ran as $USER"'
 
 SCRIPTS = {
@@ -93,7 +95,7 @@ SCRIPTS = {
         f"{_THREADS}~/threads",
         "threads: 4",
     ),
-    "mpirun": Script("--output=ranks.txt; --ntasks=4; --time=10:00", "mpirun ~/ranks", "ranks: 4,"),
+    "mpirun": Script("--output=ranks.txt; --ntasks=4; --time=10:00", f"{_MPIRUN} ~/ranks", "ranks: 4,"),
     "source-activate": Script(
         "--job-name=analysis; -t 5:00:00",
         "module load miniconda\nsource activate study\necho in $CONDA_DEFAULT_ENV",
@@ -106,7 +108,7 @@ SCRIPTS = {
     ),
     "hybrid-on-forty-cpus": Script(
         "--ntasks=8; --cpus-per-task=5; --nodes=2; --time=10:00",
-        f"{_THREADS}mpirun ~/ranks",
+        f"{_THREADS}{_MPIRUN} ~/ranks",
         "config set lab compute.flavor=FLAVOR",
         rejected=True,
     ),
