@@ -23,6 +23,11 @@ def test_report_compares_each_task_with_its_allocation():
     assert second[-1] == "The job has not run, so it has no statistics."
 
 
+def test_job_without_reserved_memory_gets_no_percentage():
+    report = seff.format_report(ARRAY.replace("cpu=4,mem=4096M,node=2|\n", "cpu=4,node=2|\n"))
+    assert "Memory Utilized: 1.00 GB\nMemory Efficiency: none, because Slurm reserved no memory" in report
+
+
 @pytest.mark.parametrize("arguments", [[], ["--allusers"], ["7", "8"]])
 def test_anything_but_one_job_id_is_rejected(arguments, monkeypatch):
     monkeypatch.setattr(seff, "PACKAGED", "/nonexistent")

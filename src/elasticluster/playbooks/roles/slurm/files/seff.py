@@ -63,6 +63,7 @@ def describe(job: dict[str, str], steps: list[dict[str, str]]) -> list[str]:
         max(parse_memory(step["TRESUsageInTot"]) for step in steps),
         parse_memory(job["AllocTRES"]),
     )
+    share = f"{format_share(peak, allocated)} of {format_memory(allocated)}"
     return [
         *lines,
         f"Nodes: {nodes}",
@@ -71,7 +72,7 @@ def describe(job: dict[str, str], steps: list[dict[str, str]]) -> list[str]:
         f"CPU Efficiency: {format_share(used, available)} of {format_time(available)} core-walltime",
         f"Job Wall-clock time: {format_time(elapsed)}",
         f"Memory Utilized: {format_memory(peak)}",
-        f"Memory Efficiency: {format_share(peak, allocated)} of {format_memory(allocated)}",
+        f"Memory Efficiency: {share if allocated else 'none, because Slurm reserved no memory for the job'}",
         *([] if has_ended else ["The job has not ended, so only its finished steps are counted."]),
     ]
 
