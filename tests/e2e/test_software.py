@@ -49,7 +49,7 @@ frontend_nodes=1
 compute_nodes=0
 """
 ENVIRONMENT = """
-name: ignored
+name: study
 channels: [conda-forge, nodefaults]
 dependencies: [python=3.12, toolz, pip, pip: [tomli-w]]
 variables: {GREETING: "it's {{ text }}"}
@@ -140,6 +140,16 @@ def test_job_uses_conda_packages(cluster):
     assert run_job(cluster, CONDA_JOB) == "12 frontend001 it's {{ text }}"
     assert run_job(cluster, "#!/bin/sh\njq -n '6 * 7'", "--export=NIL") == "42"
     assert cluster.ssh("GREETING=mine jq -nr env.GREETING").strip() == "mine"
+
+
+def test_job_activates_the_environment_by_the_name_in_its_file(cluster):
+    script = "#!/bin/bash -e\nconda activate study\npython -c 'import toolz'\necho $CONDA_DEFAULT_ENV"
+    assert run_job(cluster, script) == "study"
+
+
+def test_nodefaults_in_an_environment_file_is_not_taken_for_a_channel(cluster):
+    cluster.ssh("echo '{channels: [conda-forge, nodefaults], dependencies: [jq]}' >rule.yml")
+    assert "jq" in cluster.ssh("conda env create --dry-run --quiet --name rule --file rule.yml")
 
 
 @pytest.mark.parametrize("python", ["sudo python3", "python3 -I"])

@@ -47,6 +47,18 @@ def test_missing_command_names_its_group_for_every_kind(line, group):
     assert f"lab frontend_groups+={group} big_groups+={group}`" in complete_advice(text, SHARED)
 
 
+def test_unknown_conda_environment_names_the_file_to_set():
+    (text,) = advise_on_software("EnvironmentNameNotFound: Could not find conda environment: rna-seq\n" * 2)
+    assert "`name: rna-seq`" in text
+    assert "config set lab global_var_conda_environment_file=PATH`" in complete_advice(text, SHARED)
+
+
+def test_line_that_loads_another_clusters_conda_is_named():
+    line = "job.sh: line 3: /home/ada/miniconda3/etc/profile.d/conda.sh: No such file or directory"
+    (text,) = advise_on_software(line)
+    assert "Delete that line" in text
+
+
 def test_rejected_tasks_in_a_drivers_output_get_each_advice_once(monkeypatch):
     def describe(name, cpus, partition):
         return {

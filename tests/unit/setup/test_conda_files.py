@@ -9,7 +9,7 @@ import yaml
 
 from elasticluster import playbooks
 from elasticluster.playbooks.roles.common.files import conda_environment
-from elasticluster.playbooks.software.roles.conda.filter_plugins.conda_files import read_environment
+from elasticluster.playbooks.software.roles.conda.filter_plugins.conda_files import get_name, read_environment
 from elasticluster.setup.schema import SetupSchema
 from elasticluster.setup.settings import Settings
 
@@ -97,6 +97,22 @@ def test_dependencies_that_can_be_installed_on_the_nodes_are_accepted(check):
     ]
     assert not check(dependencies=[*MAC_BUILDS, "libgcc=14.2.0=h767d61c_2", "vcftools", {"pip": pip}])
     assert not check(dependencies=["six=1.17.0=pyhd8ed1ab_0", "libcxx=19"], prefix="/Users/a/env")
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("rna-seq_1.2", "rna-seq_1.2"), (2026, "2026"), (None, ""), ("base", ""), ("../bin", ""), ("a b", "")],
+)
+def test_environment_gets_only_a_name_that_conda_would_look_up(name, expected):
+    assert get_name({"name": name}) == expected
+
+
+def test_relative_path_of_an_existing_file_gets_its_absolute_path(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "environment.yml").touch()
+    assert f"'{tmp_path}/environment.yml'" in SCHEMA.variable_problem(
+        "conda_environment_file", "environment.yml"
+    )
 
 
 def test_error_about_a_pip_url_omits_its_password(check):

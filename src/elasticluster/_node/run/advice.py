@@ -18,6 +18,8 @@ GROUPS = {  # the group that provides each command
 }
 MISSING_RE = re.compile(r"(?m)[\s:](\w+): (?:command not found|not found|No such file or directory)$")
 UNKNOWN_MODULE = "The following module(s) are unknown"  # from Lmod
+UNKNOWN_ENVIRONMENT_RE = re.compile(r"(?m)Could not find conda environment: ([\w.+-]+)$")
+OTHER_CONDA_RE = re.compile(r"/etc/profile\.d/conda\.sh: No such file or directory")
 
 
 def read_tail(directory: Path) -> str:
@@ -41,4 +43,15 @@ def advise_on_software(output: str) -> list[str]:
             "The script loads a module that this cluster does not have. Delete its `module load` line, "
             f"and install the program: {suggest_setting('global_var_common_packages+=PACKAGE')}"
         )
+    if OTHER_CONDA_RE.search(output):
+        advice.append(
+            "The script reads the `conda.sh` of a conda installation that this cluster does not have. "
+            "Delete that line: on nodes in the group `conda`, `conda activate` works without it."
+        )
+    advice += [
+        f"The script did not find the conda environment `{name}`. To create it on every node, list its "
+        f"packages in an environment.yml with `name: {name}`, and give that file's absolute path: "
+        f"{suggest_setting('global_var_conda_environment_file=PATH')}"
+        for name in UNKNOWN_ENVIRONMENT_RE.findall(output)[:1]
+    ]
     return advice

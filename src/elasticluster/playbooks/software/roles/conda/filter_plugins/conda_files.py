@@ -20,6 +20,12 @@ def read_environment(path: str) -> Any:
     return yaml.safe_load(re.sub(r"(?m)[ \t]+(?=\r?$)", "", text.replace("\N{NO-BREAK SPACE}", " ")))
 
 
+def get_name(spec: dict[str, Any]) -> str:
+    """Return the name that activates an environment, or "" if it has none that conda would look up."""
+    name = str(spec.get("name") or "")
+    return name if re.fullmatch(r"\w[\w.+-]*", name) and name not in ("base", "root") else ""
+
+
 class FilterModule:
     def filters(self) -> dict[str, Any]:
-        return {"conda_read_environment": read_environment}
+        return {"conda_read_environment": read_environment, "conda_environment_name": get_name}

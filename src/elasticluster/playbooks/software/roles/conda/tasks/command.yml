@@ -25,6 +25,14 @@
           # Written by ElastiCluster: do not edit here. Job scripts read this file with `source activate NAME`.
           . {{ conda_base }}/bin/activate "$@"
 
+- name: Give the shared environment the name in its file # scripts activate it by that name
+  elasticluster_script:
+    cmd: '[ -e "$2/$3" ] || { mkdir -p -m 755 "$2" && ln -s "$1" "$2/$3" && echo changed; }'
+    args: ["{{ conda_prefix }}", "{{ conda_base }}/envs", "{{ conda_name }}"]
+  register: conda_named
+  changed_when: conda_named.stdout == "changed"
+  when: conda_name != ""
+
 - name: Define conda activate in Bash scripts # the file of the group hpc includes ours
   ansible.builtin.lineinfile:
     path: /etc/environment

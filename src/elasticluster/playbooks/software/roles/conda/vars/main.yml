@@ -6,9 +6,11 @@ conda_spec:
   dependencies: "{{ conda_file.dependencies | default([]) + conda_packages or ['python', 'pip'] }}"
 
 conda_base: /opt/conda-base
+conda_name: "{{ conda_file | conda_environment_name }}"
 conda_init: /etc/profile.d/zz-conda.sh
 conda_settings:
   channels: [conda-forge]
+  custom_multichannels: {nodefaults: []} # workflows list this keyword, which `conda env create` takes for a channel
   auto_activate: false # or the shell hook would replace the shared environment's Python with conda's own
   default_activation_env: "{{ conda_prefix }}"
   notify_outdated_conda: false
