@@ -79,6 +79,14 @@ def test_script_runs_or_names_the_setting_to_add(run, name):
     assert script.expected in (done.stderr if script.rejected else done.stdout), done.stdout + done.stderr
 
 
+def test_mpirun_on_a_hyperthreaded_worker_gets_advice_that_works(run):
+    text = "#SBATCH --ntasks=2\nHWLOC_SYNTHETIC='core:1 pu:2' mpirun {} ~/ranks"
+    done = run("hyperthreads", text.format(""))
+    advice = re.search(r"Add `(.*?)` to the `mpirun` command", done.stderr)
+    assert advice, done.stdout + done.stderr
+    assert "ranks: 2," in run("hyperthreads", text.format(advice[1])).stdout
+
+
 def test_job_mail_arrives_at_notify_url(run, topic):
     run("mail", "#SBATCH --mail-type=FAIL --job-name=doomed\nexit 3")
     wait_for(lambda: any("Name=doomed Failed" in item["message"] for item in read_topic(topic)))

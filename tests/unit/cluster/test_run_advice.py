@@ -59,6 +59,12 @@ def test_line_that_loads_another_clusters_conda_is_named():
     assert "Delete that line" in text
 
 
+def test_mpirun_that_lacks_cores_is_told_not_to_bind():
+    error = "that would require binding\nprocesses to more cpus than are available in your allocation:\n"
+    (text,) = advise_on_software(error)
+    assert "`--bind-to none`" in text
+
+
 def test_rejected_tasks_in_a_drivers_output_get_each_advice_once(monkeypatch):
     def describe(name, cpus, partition):
         return {

@@ -1,4 +1,4 @@
-"""Recognize missing software in a job's output. Python 3.8, standard library only."""
+"""Recognize missing software and MPI errors in a job's output. Python 3.8, standard library only."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ GROUPS = {  # the group that provides each command
 }
 MISSING_RE = re.compile(r"(?m)[\s:](\w+): (?:command not found|not found|No such file or directory)$")
 UNKNOWN_MODULE = "The following module(s) are unknown"  # from Lmod
+TOO_FEW_CORES = "processes to more cpus than are available in your allocation"  # from Open MPI 5
 UNKNOWN_ENVIRONMENT_RE = re.compile(r"(?m)Could not find conda environment: ([\w.+-]+)$")
 OTHER_CONDA_RE = re.compile(r"/etc/profile\.d/conda\.sh: No such file or directory")
 
@@ -42,6 +43,11 @@ def advise_on_software(output: str) -> list[str]:
         advice.append(
             "The script loads a module that this cluster does not have. Delete its `module load` line, "
             f"and install the program: {suggest_setting('global_var_common_packages+=PACKAGE')}"
+        )
+    if TOO_FEW_CORES in output:
+        advice.append(
+            "`mpirun` found fewer physical cores than its processes need. Two CPUs often share one core. "
+            "Add `--bind-to none` to the `mpirun` command, or start fewer processes on each node."
         )
     if OTHER_CONDA_RE.search(output):
         advice.append(
