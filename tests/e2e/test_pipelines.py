@@ -118,7 +118,7 @@ rule total:
     script: "total.py"
 """,
     "config.yaml": "numbers: [3, 4]\n",
-    "environment.yml": "channels: [conda-forge]\ndependencies: [python=3.13, toolz]\n",
+    "environment.yml": "channels: [conda-forge, nodefaults]\ndependencies: [python=3.13, toolz]\n",
     "total.py": """
 import misspelled
 total = sum(map(int, open(snakemake.input[0])))
