@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import os
+import shlex
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -82,10 +83,12 @@ def upload_to_guests(
         ClusterError: the copy failed for some guests. The others got their files.
     """
     from elasticluster.ssh.copy import check_local_sources
+    from elasticluster.ssh.exclusions import report_paths
     from elasticluster.ssh.guest_copy import GuestUpload, hash_source
 
     paths, target = check_paths(sources, destination, upload=True)
     check_local_sources(paths)
+    _check_trailing_slashes(paths, target)
     name = PurePosixPath(target).name
     if name and "." not in name and name != PurePosixPath(paths[0]).name:
         target = f"{target.rstrip('/')}/"  # a guest who lacks the directory must not get a file of that name
@@ -104,12 +107,31 @@ def upload_to_guests(
         kept={guest: tuple(sorted(done[guest].kept)) for guest in done if done[guest].kept},
         is_exact=batch.is_exact,
     )
+    excluded = sorted({path for copier in done.values() for path in copier.excluded})
+    report_paths(Notice, "Excluded", excluded, handle.listener)
     batch.report(Notice, "Received files", result.copied)
     batch.report(Notice, "Got nothing new", result.skipped)
     for path, guests in _invert(result.kept).items():
         batch.report(Warned, f"Kept their own {path}, and did not get yours", guests)
     batch.raise_failures()
     return result
+
+
+def _check_trailing_slashes(sources: Sequence[str], target: str) -> None:
+    """Shells add the slash when they complete a name, and no command takes scattered files back."""
+    if str(PurePosixPath(target)) not in (".", "~", "$HOME", "${HOME}"):
+        return
+    for source in sources:
+        if source.endswith("/") and (path := source.rstrip("/")).rpartition("/")[2] not in ("", ".", ".."):
+            raise UsageError(
+                printable(
+                    f"'{source}' ends with a slash, which would scatter its files in each guest's home."
+                ),
+                hint=printable(
+                    f"To hand out the directory, write {shlex.quote(path)}. "
+                    f"For only its contents, write {shlex.quote(f'{path}/.')}"
+                ),
+            )
 
 
 def download_from_guests(

@@ -100,7 +100,7 @@ class Copier(Transfer):
     def copy(self, sources: Sequence[str], target: str, exclude: str | Sequence[str] = ()) -> bool:
         """Copy the sources. Return False, after a warning, if the copy may lack something that exists."""
         self._rules = compile_patterns([exclude] if isinstance(exclude, str) else exclude)
-        self._sources, self._ignore_files = sources, IgnoreFiles()
+        self._sources, self._ignore_files = sources, IgnoreFiles(self._is_ignored_by_default)
         with self._translate_errors():
             if self._upload:
                 check_local_sources(sources)
@@ -131,6 +131,10 @@ class Copier(Transfer):
         self._is_cancelled = True
         if session := self._session:
             session.close()
+
+    def _is_ignored_by_default(self, _path: Path) -> bool:
+        """Return whether an upload leaves out a path that no pattern mentions."""
+        return False
 
     def _list(self, *, missing_ok: bool) -> Listing:
         if self._upload:

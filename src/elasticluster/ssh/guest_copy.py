@@ -5,12 +5,15 @@ from __future__ import annotations
 import posixpath
 import stat
 from collections.abc import Callable, Container, Mapping
+from pathlib import Path
 
 from elasticluster._node.run.sources import Listing
 from elasticluster._node.run.tree import Entry, hash_files
 from elasticluster.model import Json
 from elasticluster.ssh.copy import Copier
 from elasticluster.ssh.transfer import Stream
+
+_HISTORIES = (".git", ".ipynb_checkpoints")  # an assignment's earlier versions often have the solutions
 
 
 def hash_source(base: str, entry: Entry) -> str:
@@ -24,11 +27,21 @@ class GuestUpload(Copier):
         get_digest: hashes a source. The uploads for a class can share a cached one.
         has_news: after the copy, whether the guest got anything.
         kept: after the copy, the paths where the guest's own version kept out a new one.
+        excluded: after the copy, the paths that were left out of the sources.
     """
 
     get_digest: Callable[[str, Entry], str] = staticmethod(hash_source)
     has_news = False
     kept: frozenset[str] = frozenset()
+    excluded: tuple[str, ...] = ()
+
+    def _is_ignored_by_default(self, path: Path) -> bool:
+        return path.name in _HISTORIES
+
+    def _list(self, *, missing_ok: bool) -> Listing:
+        listing = super()._list(missing_ok=missing_ok)
+        self.excluded = tuple(listing.omissions.excluded)
+        return listing
 
     def _copy_entries(self, bases: Mapping[Entry, str]) -> dict[str, str]:
         self._digests = [self.get_digest(base, entry) for entry, base in bases.items()]

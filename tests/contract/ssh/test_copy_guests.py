@@ -40,9 +40,9 @@ class Course:
         guests = {"current": {name: UIDS[name] for name in names}, "former": {"gone": UIDS["gone"]}}
         Path("accounts.json").write_text(json.dumps({"cluster": cluster, "guests": guests}))
 
-    def hand_out(self, source, destination=""):
+    def hand_out(self, source, destination="", exclude=()):
         self.events.clear()
-        return upload_to_guests(self.handle, source, destination, host=self.host)
+        return upload_to_guests(self.handle, source, destination, host=self.host, exclude=exclude)
 
     def collect(self, source):
         self.events.clear()
@@ -109,6 +109,27 @@ def test_single_file_goes_into_a_directory_that_a_guest_lacks(course):
     course.hand_out("week1/task", "week2")
     course.hand_out("week1/data.csv", "week2/new.csv")
     assert list_files("home/ada/week2") == {"task", "new.csv"}
+
+
+def test_earlier_versions_of_an_assignment_are_handed_out_only_on_request(course):
+    create("week1/.git/HEAD", "week1/part2/.ipynb_checkpoints/task-checkpoint.ipynb", "week1/solution")
+    course.hand_out("week1", exclude="solution")
+    assert list_files("home/ada/week1") == {"task", "data.csv"}
+    assert course.read(Notice).count("Excluded: .git, part2/.ipynb_checkpoints, solution") == 1
+    assert not course.read(Warned)
+
+    course.hand_out("week1", exclude=["solution", "!.git"])
+    assert list_files("home/ada/week1") == {"task", "data.csv", ".git/HEAD"}
+
+
+@pytest.mark.parametrize("home", ["", "~/", ".", "$HOME"])
+def test_trailing_slash_scatters_no_files_in_the_homes(course, home):
+    with pytest.raises(UsageError, match="ends with a slash") as caught:
+        course.hand_out("week1/", home)
+    assert caught.value.hint.endswith("write week1/.")
+    assert not list_files("home")
+    course.hand_out("week1/.", home)
+    assert Path("home/ada/task").exists()
 
 
 def test_links_give_no_access_to_anything_outside_the_home(course):
