@@ -156,6 +156,9 @@ def test_guess_is_reported_with_its_line(text, line, warning):
     ("data", "line", "problem"),
     [
         (b"PK\x03\x04", 0, "not a text file"),
+        ("<html><table>\n<tr><td>Ada</td><td>ada@example.org</td></tr>", 0, "HTML or XML"),
+        ('\n<TABLE border="1">\n<TR><TD>Ada Lovelace'.encode("utf-16"), 0, "HTML or XML"),
+        ('\ufeff<?xml version="1.0"?>\n<Workbook>', 0, "HTML or XML"),
         ("Name,Email\n\n", 0, "lists nobody"),
         ("Ada\nЮлия".encode("cp1251"), 2, "expected UTF-8"),
         ("Ada\n?? ???", 2, "letters were lost"),
@@ -216,3 +219,10 @@ def test_id_column_that_does_not_identify_people_is_ignored_with_a_warning(row):
 def test_student_id_that_was_exported_as_a_float_is_unchanged():
     (person,) = parse_roster("Name,Student ID\nAda Lovelace,12345.0").people
     assert person.id == "12345"
+
+
+def test_rows_that_canvas_adds_get_no_warning():
+    roster = parse_roster(CANVAS)
+    assert [line for line, (_, reason) in sorted(roster.skipped.items()) if "Canvas" in reason] == [2, 3, 7]
+    assert not roster.warnings
+    assert [line for line, _ in parse_roster(f"{CANVAS},,,,Physics 101,7\n").warnings] == [8]

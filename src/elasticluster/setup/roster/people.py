@@ -153,13 +153,17 @@ def _skip_headers(rows: Sequence[Row], header: Row, roster: Roster) -> list[Row]
 
 
 def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterator[tuple[Row, Person]]:
+    # Between its header and the points, Canvas has a row that says which grades are posted manually.
+    points = next((row.line for row in rows[:_SUBHEADINGS] if row.cells[0] == _CANVAS_ROWS[0]), 0)
     for row in rows:
-        if not (person := layout.read(row)):
+        person = layout.read(row)
+        is_from_canvas = person.name in _CANVAS_ROWS if person else row.line < points
+        if is_from_canvas:
+            roster.skip(row, "Canvas adds this row")
+        elif not person:
             remedy = "fill in its name" if layout.has_names else "call that column `Name`"
             advice = f"if it is a person, {remedy}, or {NAME_THE_COLUMNS}"
             roster.skip_in_doubt(row, None, "it has no name, e-mail address, user name or ID", advice)
-        elif person.name in _CANVAS_ROWS:
-            roster.skip(row, "Canvas adds this row")
         elif not person.is_identified and len({*read_header(row.cells).values()}) > 1:
             advice = "make sure that the columns below it are the same"
             roster.skip_in_doubt(row, person, "it is another header", advice)

@@ -12,6 +12,10 @@ SAVE_AS = 'save it as "CSV UTF-8"'
 
 _SEPARATORS = "\t;|,"  # commas come last, because they also occur in "Lovelace, Ada"
 _DOCUMENT_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
+# Many registrars' systems export such a page under the name of an Excel file.
+_MARKUP_RE = re.compile(
+    r"\s*(<(\?xml|!doctype|html|head|meta|style|body|div|table)[\s>]|MIME-Version:)", re.IGNORECASE
+)
 _OTHER_CODE_PAGE_RE = re.compile(rb"[\x80-\xff]{4}")  # no Western European name has such a run
 _COMMENT_RE = re.compile(r"(?!.*[\t;,]#\t*$)# *[^\s,;|]")  # Brightspace begins IDs, and ends rows, with "#"
 _INVISIBLE_RE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
@@ -88,7 +92,9 @@ def _decode_line(number: int, line: bytes, fallback: str) -> str:
 
 def split_table(text: str, separator: str = "") -> Table:
     """Split a table at the separator that most of its rows have. Lines that begin with ``#`` are comments."""
-    lines = re.split(r"\r\n|\r|\n", _INVISIBLE_RE.sub("", text))
+    if _MARKUP_RE.match(text := _INVISIBLE_RE.sub("", text)):
+        raise RosterError(0, f"this is HTML or XML: open it in a spreadsheet program, and {SAVE_AS}")
+    lines = re.split(r"\r\n|\r|\n", text)
     declared = re.fullmatch(r'"?sep=(.)"?', lines[0], re.IGNORECASE)  # Excel's convention
     comments = {number: line for number, line in enumerate(lines, 1) if _COMMENT_RE.match(line)}
     if declared:
