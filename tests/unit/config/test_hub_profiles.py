@@ -124,3 +124,36 @@ def test_provider_needs_a_hub_that_can_read_the_addresses_in_home(files, server,
     text = text.replace("toy\nregion=north", "docker").replace("small", "1cpu-2ram")
     problems = find_problems(files.read(text), "slurm")
     assert ["only on compute001" in problem.message for problem in problems] == [True] * is_rejected
+
+
+PROVIDER = {"oidc_issuer": "https://a.example.org", "oidc_client_id": "a", "oidc_client_secret": "b"}
+PROVIDER |= {"domain": "hub.example.org", "https": "yes"}
+
+
+def read_hub(files, guests, values):
+    lines = [f"frontend_var_jupyterhub_{name}={value}" for name, value in values.items()]
+    lines.append(f"global_var_common_guests={guests}")
+    text = files.good.replace("slurm_master", "\n".join(["slurm_master,jupyterhub", *lines]))
+    return files.read(text.replace("toy\nregion=north", "docker").replace("small", "1cpu-2ram"))
+
+
+def test_provider_needs_https(files):
+    (problem,) = find_problems(read_hub(files, "[ada@example.org]", {**PROVIDER, "https": "no"}), "slurm")
+    assert problem.message.endswith("also needs frontend_var_jupyterhub_https=yes")
+
+
+@pytest.mark.parametrize(
+    ("guests", "values", "expected"),
+    [
+        ("30", PROVIDER, ["a roster that has addresses"]),
+        ("[ada, alan]", PROVIDER, ["a roster that has addresses"]),
+        ("[ada@example.org, alan]", PROVIDER, []),
+        ("[ada@example.org, alan]", {"teachers": "Ada@example.org,alan,alan2"}, []),
+        ("[ada@example.org]", {"teachers": "ada@exampel.org"}, ["did you mean 'ada@example.org'?"]),
+        ("[ada@example.org]", {"teachers": "grace"}, ["no user 'grace'"]),
+    ],
+)
+def test_provider_or_teacher_that_matches_nobody_gets_a_warning(files, guests, values, expected):
+    warnings = read_hub(files, guests, values).warnings("slurm")
+    messages = [warning.message for warning in warnings if "jupyterhub" in warning.key]
+    assert all(text in message for text, message in zip(expected, messages, strict=True))

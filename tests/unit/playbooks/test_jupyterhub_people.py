@@ -46,6 +46,12 @@ def test_teachers_manage_only_guests_who_are_neither_teachers_nor_administrators
     assert not warnings
 
 
+def test_teacher_is_found_by_an_address_that_nobody_shares(record):
+    stored, (warning,) = record(["ada@EXAMPLE.org", "family@example.org"])
+    assert stored["groups"]["teachers"] == ["ada"]
+    assert "no user family@example.org" in warning
+
+
 def test_unknown_teachers_and_those_with_sudo_get_warnings(record):
     stored, warnings = record(["debian", "tutor", "nobody"], sudoers=["tutor"])
     assert not stored["groups"]["teachers"]

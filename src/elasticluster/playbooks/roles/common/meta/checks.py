@@ -18,16 +18,17 @@ def variable_warning(name: str, value: Any, cluster: Any) -> str:
     if not cluster.variables[cluster.kind].get("common_guests"):
         return ""  # without guests, an unknown administrator or member is an error
     if name == "common_admins":
-        return _check_users(value, cluster)
+        return check_users(value, cluster)
     if name == "common_groups":
         groups = (group for group in value.values() if isinstance(group, Mapping))
-        return _check_users(
+        return check_users(
             [user for group in groups for user in _list_literals(group.get("members"))], cluster
         )
     return ""
 
 
-def _check_users(names: Iterable[str], cluster: Any) -> str:
+def check_users(names: Iterable[str], cluster: Any) -> str:
+    """Return a warning if the cluster is known to lack some of these users."""
     if cluster.users is None:
         return ""
     entries = cluster.variables[cluster.kind].get("common_guests") or ()
@@ -63,6 +64,6 @@ def _list_literals(names: Any) -> list[str]:
 
 _WARNINGS = {
     "common_home_clients": _check_nodes,
-    "common_user_keys": _check_users,
+    "common_user_keys": check_users,
     "common_user_processes": _check_schedulers,
 }

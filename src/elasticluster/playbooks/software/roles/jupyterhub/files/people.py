@@ -4,6 +4,7 @@
 usage: people.py CLUSTER <REQUEST
 
 The request lists the `users` who are not guests, and the configured `teachers` and `admins`.
+A teacher who is a guest may be given by their address.
 """
 
 from __future__ import annotations
@@ -66,18 +67,20 @@ def main(cluster: str) -> None:
     request = json.load(sys.stdin)
     guests = {*(list_accounts(cluster) or {"current": {}})["current"]}
     users = {*request["users"], *guests}
-    teachers, admins = users & {*request["teachers"]}, users & {*request["admins"]}
+    addresses = map_addresses(guests)
+    named = {addresses.get(name.lower(), name) for name in request["teachers"]}
+    teachers, admins = users & named, users & {*request["admins"]}
     if teachers and shutil.which("sudo"):
         admins |= {user for user, is_admin in map_parallel(has_sudo, users - admins).items() if is_admin}
     warnings = [
         f"jupyterhub_teachers: JupyterHub has no user {name}; `handout` lists the names."
-        for name in sorted({*request["teachers"]} - users)
+        for name in sorted(named - users)
     ] + [
         f"jupyterhub_teachers: {name} may use sudo, and therefore cannot open the students' servers. "
         "Use a second account without sudo."
         for name in sorted(teachers & admins)
     ]
-    people = {"addresses": map_addresses(guests), "groups": assign_groups(guests, teachers, admins)}
+    people = {"addresses": addresses, "groups": assign_groups(guests, teachers, admins)}
     report(changed=save(people, PEOPLE_FILE), elasticluster_summary={"warnings": warnings})
 
 

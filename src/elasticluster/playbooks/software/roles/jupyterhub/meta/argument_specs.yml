@@ -27,7 +27,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Users without C(sudo) who may list, open and stop the guests' notebook servers.
+        description: Users without C(sudo) who may list, open and stop the guests' notebook servers, by name or by their address in the roster.
       jupyterhub_profiles:
         type: dict
         default: {}

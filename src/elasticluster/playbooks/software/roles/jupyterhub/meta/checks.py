@@ -7,7 +7,9 @@ import re
 import ssl
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote
 
+from elasticluster.playbooks.roles.common.meta.checks import check_users
 from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.profiles import (
     FRONTEND,
     parse_profile,
@@ -29,7 +31,12 @@ _RULES = {
     **dict.fromkeys(_FILES, (r"~?/.*", "an absolute path")),
 }
 _WORKER_SETTINGS = ("jupyterhub_default_kernel", "jupyterhub_index_url")
-_OIDC_NEEDS = ("jupyterhub_domain", "jupyterhub_oidc_client_id", "jupyterhub_oidc_client_secret")
+_OIDC_NEEDS = (
+    "jupyterhub_domain",
+    "jupyterhub_https",
+    "jupyterhub_oidc_client_id",
+    "jupyterhub_oidc_client_secret",
+)
 _OWN_PORTS = (22, 8000, 8001, 8002)
 _PORTS = range(1, 65536)
 
@@ -67,7 +74,8 @@ def layout_problem(cluster: Any) -> str:
     variables = cluster.variables[cluster.kind] if "jupyterhub" in cluster.groups[cluster.kind] else {}
     missing = [f"{cluster.kind}_var_{name}" for name in _OIDC_NEEDS if not variables.get(name)]
     if missing and variables.get("jupyterhub_oidc_issuer"):
-        return f"jupyterhub_oidc_issuer also needs {' and '.join(missing)}"
+        settings = ", ".join(missing).replace("_https", "_https=yes")
+        return f"jupyterhub_oidc_issuer also needs {settings}"
     if variables.get("jupyterhub_oidc_issuer") and (server := cluster.find_nfs_server(cluster.kind)):
         return (
             f"jupyterhub_oidc_issuer: the hub can read the roster's addresses only on {server}, which serves "
@@ -85,8 +93,13 @@ def variable_warning(name: str, value: Any, cluster: Any) -> str:
     variables = cluster.variables[cluster.kind]
     if name == "jupyterhub_profiles" and value and "jupyterhub_idle_minutes" not in variables:
         return f"lets an idle server keep its worker; set {cluster.kind}_var_jupyterhub_idle_minutes"
-    if name == "jupyterhub_oidc_issuer" and value and not variables.get("common_guests"):
-        return "has no effect: it admits only the people on a roster; set global_var_common_guests"
+    if name == "jupyterhub_oidc_issuer" and value and not _list_addresses(variables):
+        return (
+            "has no effect: it admits only people whose e-mail address is on the roster; "
+            "set global_var_common_guests to a roster that has addresses"
+        )
+    if name == "jupyterhub_teachers" and isinstance(value, list):
+        return _check_teachers(value, cluster)
     is_needed = name in _WORKER_SETTINGS or (name == "jupyterhub_packages" and "://" in str(value))
     if not (is_needed and "jupyterhub" in cluster.groups[cluster.kind]):
         return ""
@@ -94,6 +107,20 @@ def variable_warning(name: str, value: Any, cluster: Any) -> str:
         if "jupyterhub_worker" in groups and not cluster.variables[kind].get(name):
             return f"the '{kind}' nodes need it too, to have the same Python; set global_var_{name} instead"
     return ""
+
+
+def _list_addresses(variables: Any) -> set[str]:
+    guests = variables.get("common_guests") or ()
+    return {unquote(guest["email"]).lower() for guest in guests if "email" in guest}
+
+
+def _check_teachers(teachers: list[str], cluster: Any) -> str:
+    addresses = _list_addresses(cluster.variables[cluster.kind])
+    for teacher in teachers:
+        if "@" in teacher and "{{" not in teacher and teacher.lower() not in addresses:
+            advice = cluster.suggest(teacher, addresses) or "add the teacher to it, or give an account's name"
+            return f"the roster has no address {teacher!r}; {advice}"
+    return check_users([teacher for teacher in teachers if "@" not in teacher], cluster)
 
 
 def cluster_problem(_sizes: dict[str, int], variables: dict[str, Any]) -> str:
