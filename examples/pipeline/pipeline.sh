@@ -2,7 +2,7 @@
 set -eu
 
 # The workers share /home, so the tasks find Snakemake there too.
-python3 -m venv ~/snakemake
+/usr/bin/python3 -m venv ~/snakemake
 # shellcheck source=/dev/null
 source ~/snakemake/bin/activate
 pip install --quiet snakemake==9.27.2 snakemake-executor-plugin-slurm==2.8.0

@@ -216,7 +216,7 @@ def test_snakemake_pipeline_finishes_although_its_only_worker_is_killed(
 def test_published_workflow_continues_after_a_repair_without_repeating_a_step(user, engine):
     for name, text in {**PUBLISHED, "pipeline.sh": read_documented_script()}.items():
         Path(name).write_text(text)
-    software = ["frontend_groups+=conda", "compute_groups+=conda", "global_var_conda_packages=python=3.13"]
+    software = ["frontend_groups+=conda", "compute_groups+=conda"]
     settings = [*software, *CONDA_SETTINGS.split(), "compute_var_common_packages=bc", "compute_nodes_max=1"]
     options = [f"--set={setting}" for setting in (*settings, "scale_down_after=1h")]
     done = user.run("run", "workflow", *OPTIONS, *options, timeout=3000)
