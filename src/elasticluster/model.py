@@ -599,6 +599,7 @@ class NodeSettings:
     elastic: Mapping[str, ElasticKind] = field(default_factory=dict)
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     overrides: Mapping[str, str] = field(default_factory=dict)
+    backup: BackupTarget | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -777,9 +778,7 @@ class ClusterRecord(_NodeIndex):
     @property
     def node_settings(self) -> NodeSettings:
         """The settings with which new nodes are launched and set up."""
-        return NodeSettings(
-            setup=self.setup, elastic=self.elastic, node_storage=self.node_storage, overrides=self.overrides
-        )
+        return NodeSettings(**{item.name: getattr(self, item.name) for item in fields(NodeSettings)})
 
     def with_settings(self, settings: NodeSettings) -> Self:
         """Return a copy with other :attr:`node_settings`."""

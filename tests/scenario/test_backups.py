@@ -8,6 +8,8 @@ import pytest
 from tests.simulation.backups import OUTAGE, SECRET, UNREADABLE, Servers
 from tests.simulation.world import create_world
 
+from elasticluster.model import BackupTarget
+
 
 @pytest.fixture
 def world(tmp_path):
@@ -108,3 +110,62 @@ def test_cluster_without_backups_is_rejected(world, command):
     result = world.run(command)
     assert (result.code, "backup_key_file" in result.output) == (os.EX_CONFIG, True)
     assert world.records()
+
+
+def fail(world, command):
+    world.nodes.setup_fails = True
+    result = world.run(command)
+    world.nodes.setup_fails = False
+    assert result.code
+    return result.output
+
+
+@pytest.mark.parametrize("command", ["setup a", "setup a --set backup=s3:bakups/lab"])
+def test_location_that_has_failed_is_not_used_when_nodes_are_added(world, servers, command):
+    if "--set" not in command:
+        world.config["cluster/a"]["backup"] = "s3:bakups/lab"
+    assert "The edit of backup has not succeeded" in fail(world, command)
+    assert "Waiting edit:     backup" in world.run("status a").output
+    world.ok("resize a --add 1:compute --yes")
+    record = world.records()["a"]
+    assert (record.backup.location, record.overrides) == ("s3:backups/lab", {})
+    world.ok(command)
+    record = world.records()["a"]
+    assert (record.backup.location, record.waiting_edit) == ("s3:bakups/lab", None)
+
+
+def test_backups_that_a_failed_setup_may_have_installed_count_as_turned_off(world):
+    world.ok("start a")
+    Servers(world).configure()
+    fail(world, "setup a")
+    assert world.records()["a"].backup == BackupTarget()
+    world.ok("setup a")
+    assert world.records()["a"].backup.location == "s3:backups/lab"
+
+
+@pytest.mark.full
+def test_resize_leaves_an_untested_location_to_setup(world, servers):
+    world.config["cluster/a"]["backup"] = "s3:bakups/lab"
+    assert "elasticluster setup a" in world.ok("resize a --add 1:compute --yes")
+    assert world.records()["a"].backup.location == "s3:backups/lab"
+
+
+@pytest.mark.full
+def test_backups_are_turned_off_even_if_that_setup_fails(world, servers):
+    del world.config["cluster/a"]["backup"], world.config["cluster/a"]["backup_key_file"]
+    fail(world, "setup a")
+    assert world.records()["a"].backup == BackupTarget()
+
+
+def test_stop_offers_a_final_backup_after_a_failed_setup(world, servers, monkeypatch):
+    fail(world, "setup a")
+    monkeypatch.setattr("sys.stdin", io.StringIO("y\ny\n"))
+    world.ok("stop a")
+    assert len(servers.bucket.snapshots) == 1
+
+
+@pytest.mark.full
+def test_restore_accepts_paths_as_cp_writes_them(world, servers):
+    world.ok("backup a")
+    world.ok("restore a a:notes a: b:c")
+    assert servers.restores[-1]["paths"] == ["notes", "~", "b:c"]

@@ -12,7 +12,7 @@ from elasticluster.engine.operation import Context, ask_home_server
 from elasticluster.engine.ports import SetupProvider
 from elasticluster.engine.ssh_targets import build_ssh_target, login_node
 from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import ClusterRecord, NodeRecord
+from elasticluster.model import OUT_OF_USE, ClusterRecord, Layer, NodeRecord
 
 PROGRAM = "/usr/local/sbin/elasticluster-backup"
 Time: TypeAlias = Annotated[float, within(0, 2**37)]
@@ -61,6 +61,12 @@ def build_backup_command(verb: str, stdin: bytes = b"") -> RemoteCommand:
     return RemoteCommand(argv, root=True, active=verb in ("now", "restore"), stdin=stdin)
 
 
+def _may_answer(node: NodeRecord) -> bool:
+    """A node whose last setup or check has failed still has its files, and can back them up."""
+    has_failed_late = node.failure is not None and node.failure.layer in (Layer.SETUP, Layer.CHECK)
+    return node.usable or (has_failed_late and node.state not in OUT_OF_USE)
+
+
 def read_backup_status(
     cluster: ClusterRecord, context: Context, reachable: Container[str] | None = None
 ) -> BackupStatus | None:
@@ -73,8 +79,7 @@ def read_backup_status(
         return None
     try:
         node = find_backup_node(cluster, context.setup)
-        is_up = node and (node.usable if reachable is None else node.name in reachable)
-        if node and is_up and node.host_keys:
+        if node and node.host_keys and (_may_answer(node) if reachable is None else node.name in reachable):
             target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
             output = context.prober.output(target, build_backup_command("status"), _TIMEOUT)
             return decode_reply(BackupStatus, output, node=node.name, request="the query for its backups")

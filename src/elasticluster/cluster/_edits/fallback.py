@@ -25,6 +25,7 @@ def add_fallback(record: ClusterRecord, previous: NodeSettings) -> ClusterRecord
         previous = _restore(previous, record.fallback, record.fallback.kinds)
     kinds = tuple(dict.fromkeys((*record.kinds, *record.elastic)))
     previous = _restore(record.node_settings, Fallback(settings=previous, kinds=kinds), kinds)
+    previous = replace(previous, backup=None)  # it is never restored, so its key need not be kept
     edited = tuple(kind for kind in kinds if _differs(record.node_settings, previous, kind))
     return replace(record, fallback=Fallback(settings=previous, kinds=edited) if edited else None)
 
@@ -90,8 +91,8 @@ def _differs(first: NodeSettings, second: NodeSettings, kind: str) -> bool:
 def _restore(current: NodeSettings, fallback: Fallback, kinds: Collection[str]) -> NodeSettings:
     """Return the `current` settings with the fallback's for some kinds.
 
-    Accounts stay as they are, because all nodes must agree on them. What all kinds share, such as playbooks,
-    is restored only if no elastic kind has worked with it.
+    Accounts stay as they are, because all nodes must agree on them, and so do backups, which no worker makes.
+    What all kinds share, such as playbooks, is restored only if no elastic kind has worked with it.
     """
     old = fallback.settings
     is_untested = current.elastic.keys() <= {*fallback.kinds}
@@ -113,7 +114,7 @@ def _restore(current: NodeSettings, fallback: Fallback, kinds: Collection[str]) 
     def is_restored(key: str) -> bool:
         kind = get_prefix(key)
         is_kept = key.partition("_var_")[2] in ACCOUNT_VARIABLES or key.endswith(("_nodes", "_nodes_max"))
-        return not is_kept and (kind in kinds if kind in all_kinds else is_untested)
+        return not (is_kept or kind == "backup") and (kind in kinds if kind in all_kinds else is_untested)
 
     keys = [*filter(is_restored, {**old.overrides, **current.overrides})]
     return NodeSettings(
@@ -121,6 +122,7 @@ def _restore(current: NodeSettings, fallback: Fallback, kinds: Collection[str]) 
         elastic=elastic,
         node_storage=_take(current.node_storage, old.node_storage, kinds),
         overrides=_take(current.overrides, old.overrides, keys),
+        backup=current.backup,
     )
 
 

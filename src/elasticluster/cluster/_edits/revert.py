@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from elasticluster.cluster._edits.access import ACCOUNT_VARIABLES, revoke_buckets, revoke_variables
 from elasticluster.config import tables
+from elasticluster.config.backup import merge_backup
 from elasticluster.config.former_users import find_former_users
 from elasticluster.engine.removal.losses import find_former_groups
 from elasticluster.engine.scaling.service import is_managed
@@ -26,7 +27,7 @@ GROUPS, VARIABLES = "groups", "environment_vars"
 _IMMEDIATE_KEYS = {
     key.name
     for key in (*tables.CLUSTER_KEYS, *tables.LIMIT_KEYS, *tables.KIND_KEYS)
-    if key.name not in ("login", "setup")
+    if key.name not in ("login", "setup") and key not in tables.BACKUP_KEYS
 } | {"ssh_from"}
 """The keys that are in force before setup begins, or that do not affect new nodes."""
 
@@ -52,13 +53,13 @@ def get_by_kind(setup: ComponentRef, name: str) -> Mapping[str, Json]:
 def set_aside(record: ClusterRecord, working: NodeSettings, *, failed: bool) -> ClusterRecord:
     """Return the record with the `working` settings, and with its own as the waiting edit.
 
-    If the edit has `failed`, some nodes may have its users, groups and mounts, so these count as removed.
-    Its users' UIDs are not stored, because a UID may be the very reason for the failure.
+    If the edit has `failed`, some nodes may have its users, groups, mounts and backups, so these count as
+    removed. Its users' UIDs are not stored, because a UID may be the very reason for the failure.
     """
     held = hold_back(record, working, keep_sizes=not failed)
     if failed:
         storage = {**dict.fromkeys(record.node_storage, NodeStorage()), **held.node_storage}
-        held = replace(held, node_storage=storage)
+        held = replace(held, node_storage=storage, backup=merge_backup(record.backup, held.backup))
     waiting = WaitingEdit(settings=record.node_settings, failed=failed)
     reverted = switch_settings(record.with_settings(working), held)
     if failed:
@@ -94,7 +95,10 @@ def hold_back(record: ClusterRecord, working: NodeSettings, *, keep_sizes: bool)
         for kind, item in record.elastic.items()
         if keep_sizes or kind in working.elastic
     }
-    held = NodeSettings(setup=hold_setup(working.setup, record.setup), elastic=elastic, node_storage=storage)
+    backup = working.backup if record.backup and record.backup.path else record.backup
+    held = NodeSettings(
+        setup=hold_setup(working.setup, record.setup), elastic=elastic, node_storage=storage, backup=backup
+    )
     return replace(held, overrides=_hold_overrides(record, working, held))
 
 
@@ -169,6 +173,8 @@ def _read_value(settings: NodeSettings, key: str, kinds: Iterable[str]) -> objec
         return [by_kind.get(kind, {}).get(name) for kind in kinds for name in names]
     if key.startswith("bucket"):
         return settings.node_storage
+    if key.startswith("backup"):
+        return settings.backup
     kind, _, size = key.partition("_")
     scaling = settings.elastic.get(kind)
     return scaling and {"nodes": scaling.floor, "nodes_max": scaling.maximum}.get(size)

@@ -145,6 +145,8 @@ def draft_from_template(handle: Handle, template: Template) -> Draft:
 
 def _defer_edits(merged: ClusterRecord, stored: ClusterRecord, scope: Scope) -> ClusterRecord:
     """Leave out the edits with which new workers could not launch or join before a full setup."""
+    if scope.resizes:  # only a setup tests the bucket
+        merged = replace(merged, backup=stored.backup)
     if stored.stored_on:
         return keep_installed(merged, stored)
     if was_set_up(stored):  # the scheduler has the size of each kind's workers
