@@ -49,3 +49,25 @@ def test_failed_write_prevents_a_new_mount_but_not_a_key_rotation(throttled):
     throttled.check_new(bucket._replace(key={"id": "new", "secret": "new"}), {bucket.mount: bucket})
     with pytest.raises(throttled.BucketError, match="not writable: SlowDown"):
         throttled.check_new(bucket, {})
+
+
+@pytest.mark.parametrize(
+    "cause",
+    [
+        "dial tcp 192.0.2.1:9000: connect: connection refused",
+        "dial tcp: lookup s3.example.org on 192.0.2.53:53: no such host",
+        "dial tcp 192.0.2.1:9000: i/o timeout",
+    ],
+)
+def test_server_that_is_down_is_reported_once(cause):
+    program = runpy.run_path(PROGRAM)
+    bucket = program["Bucket"]("s3", "data", "/data", "rw", endpoint="https://example.org", region="", key={})
+    request = f'send request failed\ncaused by: Get "https://example.org/data?max-keys=1000": {cause}'
+    message = program["explain"](bucket, f"<3>ERROR : : {request}\nFailed to lsf: {request}", writing=False)
+    assert message.endswith(f"cannot connect to its server ({cause}); check that server, and bucket_endpoint")
+
+
+def test_only_the_last_message_is_quoted_from_a_services_log():
+    program = runpy.run_path(PROGRAM)
+    bucket = program["Bucket"]("s3", "data", "/data", "rw", endpoint="", region="", key={})
+    assert program["summarize"](bucket, "<3>ERROR : first\n<3>ERROR : second\n") == "ERROR : second"

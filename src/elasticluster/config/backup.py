@@ -46,7 +46,8 @@ def resolve_backup(
         region=parse("backup_region", parse_region, ""),
         key=parse("backup_key_file", lambda file: _read_key(file, service, template), None),
     )
-    problems = _find_problems(template, target, has_key_file=bool(values.get("backup_key_file")))
+    key_file = entries.get("backup_key_file")  # an invalid value is reported as such, and is not in `values`
+    problems = _find_problems(template, target, has_key_file=bool(key_file and key_file.text))
     report.problems += [entries["backup"].problem(problem) for problem in problems]
     return target
 

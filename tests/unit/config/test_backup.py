@@ -50,3 +50,9 @@ def test_backup_is_not_inherited_from_the_default_section(files):
 def test_invalid_or_readable_backup_location_is_rejected(files, keys, expected):
     with pytest.raises(ConfigurationError, match=expected):
         files.read(files.good + keys).template("slurm")
+
+
+def test_key_file_that_does_not_exist_is_one_problem(files):
+    with pytest.raises(ConfigurationError, match="not found") as caught:
+        files.read(files.good + KEYS.replace("backup.key", "missing.key")).template("slurm")
+    assert "requires backup_key_file" not in str(caught.value)

@@ -57,6 +57,7 @@ REGION_RE = re.compile(
 OPT_IN_REGION_RE = re.compile(r"The ([a-z]+(?:-[a-z]+)+-\d+) location constraint is incompatible")
 SET_REGION = "set bucket_region="
 MISSING_RE = re.compile(r"NoSuchBucket|directory not found|bucket does not exist")
+NO_CONNECTION_RE = re.compile(r"dial tcp.*?(?:refused|no such host|timeout|no route to host|unreachable)")
 PERMISSIONS = {
     ("s3", False): "s3:ListBucket, s3:GetBucketLocation and s3:GetObject",
     ("s3", True): "s3:PutObject, s3:PutObjectAcl, s3:DeleteObject and s3:AbortMultipartUpload",
@@ -116,7 +117,7 @@ def run(*command: str, timeout: float | None = None) -> tuple[bool, str]:
 
 def summarize(bucket: Bucket, output: str) -> str:
     """Return the last message in rclone's output as one line, without the key."""
-    message = re.split(r"(?m)^\d{4}/\d\d/\d\d [\d:]+ ", output.strip())[-1]
+    message = re.split(r"(?m)^(?:\d{4}/\d\d/\d\d [\d:]+ |<\d>)", output.strip())[-1]  # "<3>" in a service
     for text in bucket.key.values():
         message = message.replace(text, "********")
     return " ".join(message.split())[:500]
@@ -185,6 +186,9 @@ def explain(bucket: Bucket, output: str, *, writing: bool) -> str:
         return f"{bucket} denied access: {'it is not public' if bucket.access == 'public' else needs}"
     if MISSING_RE.search(output):
         return f"{bucket} does not exist: create it, or check its name, bucket_endpoint and bucket_region"
+    if cause := NO_CONNECTION_RE.search(output):
+        advice = "that server, and bucket_endpoint" if bucket.endpoint else "the node's network"
+        output = f"cannot connect to its server ({cause[0]}); check {advice}"
     return f"{bucket} is {'not writable' if writing else 'unavailable'}: {summarize(bucket, output)}"
 
 
