@@ -1,7 +1,11 @@
 """Retention, the translation of owners, and moving restored files into place."""
 
 import contextlib
+import json
 import os
+import subprocess
+import sys
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -9,8 +13,9 @@ import pytest
 from elasticluster._node.backup import accounts, main, merge, restore, schedule
 from elasticluster._node.backup.accounts import Owners
 from elasticluster._node.backup.merge import Merge, open_directory
-from elasticluster._node.backup.repository import Snapshot
+from elasticluster._node.backup.repository import BackupError, Snapshot
 from elasticluster._node.backup.schedule import DAY, HOUR, History, is_due, list_expired
+from elasticluster._util.remote import bundle_script
 from elasticluster.playbooks.roles.elasticluster_job_ids.files import job_ids
 
 START = 1_800_000_000
@@ -169,3 +174,69 @@ def test_new_cluster_continues_the_job_ids_of_the_backups(tmp_path, monkeypatch)
     monkeypatch.setattr(job_ids.Settings, "has_run", lambda _: False)
     assert job_ids.choose(controller)["first"] == 15001
     assert schedule.read_last_job_id() == 15000
+
+
+@pytest.fixture
+def users(monkeypatch):
+    homes = {name: SimpleNamespace(pw_dir=f"/users/{name}") for name in ("me", "alice")}
+    monkeypatch.setattr(restore, "pwd", SimpleNamespace(getpwnam=homes.__getitem__))
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("~", "/users/me"),
+        ("~//notes", "/users/me/notes"),
+        ("./~notes", "/users/me/~notes"),
+        ("~alice/thesis.tex", "/users/alice/thesis.tex"),
+        ("/data/../results/", "/results"),
+    ],
+)
+def test_paths_are_resolved_as_in_a_shell(users, text, expected):
+    assert restore.resolve_path(text, "me") == Path(expected)
+
+
+def test_home_of_an_unknown_user_is_rejected(users):
+    with pytest.raises(BackupError, match="no user bob; give the full path, as in /home/bob/notes"):
+        restore.resolve_path("~bob/notes", "me")
+
+
+@pytest.mark.parametrize(
+    ("path", "ending"),
+    [
+        ("/home/me/notes", "in backup a$"),
+        ("/etc/slurm", "only /data and /home can be restored"),
+        ("/home/me/*.tex", "wildcards are not expanded"),
+    ],
+)
+def test_missing_path_is_explained(path, ending):
+    snapshots = [Snapshot("a", START, "lab", "ours", ["/home", "/data"], is_complete=True)]
+    repository = SimpleNamespace(list_snapshots=lambda: snapshots, contains=lambda *_: False)
+    with pytest.raises(BackupError, match=ending):
+        restore.choose_snapshot(repository, ["a"], [Path(path)])
+
+
+@pytest.mark.parametrize(
+    ("first", "series", "expected"),
+    [(0, "old", "bob/slurm-12.out"), (10001, "old", None), (0, "ours", None), (None, "old", None)],
+)
+def test_restored_output_is_at_risk_unless_the_job_ids_continue(
+    tmp_path, monkeypatch, first, series, expected
+):
+    directory = tmp_path / "elasticluster-job-ids-slurm"
+    controller = job_ids.Settings("/home", [], "", str(directory / "job_ids.first"), "true", "", 0, 10**7)
+    if first is not None:
+        write(directory, {"job_ids.json": json.dumps(controller._asdict()), "job_ids.first": str(first)})
+    write(tmp_path / "home", {"bob/slurm-12.out": "", "bob/day-3.log": "", f"{job_ids.MARKER}10000": ""})
+    monkeypatch.setattr(restore, "SCHEDULERS", tmp_path)
+    snapshot = Snapshot("a", START, "lab", series, [], is_complete=True, last_job_id=10000)
+    found = restore.find_job_output(tmp_path / "home", restore.find_reusable_ids(snapshot, "ours"))
+    assert found == (expected and Path(expected))
+
+
+def test_program_needs_only_the_modules_that_are_bundled_with_it():
+    program = bundle_script(Path(main.__file__))
+    result = subprocess.run(
+        [sys.executable, "-IS", "-", "status"], input=program, capture_output=True, text=True, check=False
+    )
+    assert result.stderr == "backups have not been set up; run `setup`\n"

@@ -99,12 +99,18 @@ class Restore(_BackupCommand):
         from elasticluster.cluster._handle import Handle
 
         params, cluster = self.params, self.connect()
+        prefix = f"{params.cluster}:"  # as in `cp`
+        paths = ["~" if path == prefix else path.removeprefix(prefix) for path in params.paths]
         say("Restoring …")
         with Handle.of(cluster).runner:
-            result = cluster.restore(
-                *params.paths, backup=params.backup, to=params.to, overwrite=params.overwrite
-            )
+            result = cluster.restore(*paths, backup=params.backup, to=params.to, overwrite=params.overwrite)
         print("\n".join(self._describe(result)))
+        if result.output_at_risk:
+            say(
+                f"WARNING: New jobs can overwrite restored job output, such as {result.output_at_risk}, "
+                "because this cluster does not continue the job IDs of the one that made the backup. "
+                "Ask the users to rename the output that they need."
+            )
         return 0
 
     def _describe(self, result: RestoreResult) -> Iterator[str]:

@@ -64,6 +64,8 @@ class RestoreResult:
         moved: the new path of each home directory that has another name on this cluster, by its old path.
         unclaimed: the owners who have no account on this cluster, with their UIDs.
         is_complete: False if the backup lacks some files that could not be read when it was made.
+        output_at_risk: one of the earlier cluster's job output files whose ID this cluster can use again, or
+            an empty string.
     """
 
     backup: Line
@@ -74,6 +76,7 @@ class RestoreResult:
     moved: Mapping[Line, Line] = field(default_factory=dict)
     unclaimed: tuple[Line, ...] = ()
     is_complete: bool = True
+    output_at_risk: Line = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
+import functools
+import json
 import os
 import posixpath
 import pwd
@@ -20,6 +22,7 @@ from elasticluster._node.backup.merge import (
     open_directory,
     remove_acls,
     translate_owners,
+    walk,
 )
 from elasticluster._node.backup.repository import (
     BackupError,
@@ -30,9 +33,11 @@ from elasticluster._node.backup.repository import (
 )
 from elasticluster.playbooks.roles.common.files.guests import DIRECTORY
 from elasticluster.playbooks.roles.common.files.owners import HOME, Survey, list_mounts, reserve
+from elasticluster.playbooks.roles.elasticluster_job_ids.files.job_ids import DEFAULT_NAME_RE, parse_ids
 
 STAGING = ".elasticluster-restore-"
 LOCK = Path("/run/elasticluster-restore.lock")
+SCHEDULERS = Path("/var/lib")  # has a directory elasticluster-job-ids-NAME for each controller
 MAX_LISTED = 20
 
 
@@ -99,22 +104,53 @@ def _stage(root: Path) -> Iterator[Path]:
 
 def choose_snapshot(repository: Repository, candidates: Sequence[str], paths: Sequence[Path]) -> Snapshot:
     """Return the newest of the candidates that has all the paths."""
-    for snapshot in reversed(repository.list_snapshots()):
-        if snapshot.id in candidates and all(repository.contains(snapshot.id, str(path)) for path in paths):
+    snapshots = [snapshot for snapshot in repository.list_snapshots() if snapshot.id in candidates]
+    for snapshot in reversed(snapshots):
+        if all(repository.contains(snapshot.id, str(path)) for path in paths):
             return snapshot
     searched = f"backup {candidates[0]}" if len(candidates) == 1 else f"any of {len(candidates)} backups"
-    raise BackupError(f"did not find {' together with '.join(map(str, paths)) or 'files'} in {searched}")
+    problem = f"did not find {' together with '.join(map(str, paths)) or 'files'} in {searched}"
+    roots = {Path(root) for item in snapshots for root in item.paths}
+    if roots and not all(_find_root(path, [*roots]) for path in paths):
+        problem += f"; only {' and '.join(sorted(map(str, roots)))} can be restored"
+    elif any({*"*?"} & {*str(path)} for path in paths):
+        problem += "; wildcards are not expanded, so name the directory, whose existing files are kept"
+    raise BackupError(problem)
+
+
+def resolve_path(text: str, login: str) -> Path:
+    """Return an absolute path for one that may be relative to the login user's home, or begin with ~NAME."""
+    first, _, rest = text.partition("/")
+    user, text = (first[1:] or login, rest.lstrip("/")) if first.startswith("~") else (login, text)
+    try:
+        home = pwd.getpwnam(user).pw_dir
+    except KeyError:
+        raise BackupError(f"there is no user {user}; give the full path, as in /home/{user}/{rest}") from None
+    path = Path("/", posixpath.normpath(posixpath.join(home, text)).lstrip("/"))
+    return HOME.resolve() / path.relative_to(HOME) if _is_within(path, HOME) else path  # it may be a link
+
+
+def find_reusable_ids(snapshot: Snapshot, series: str) -> range:
+    """Return the job IDs of another cluster's backup that a controller on this node has not skipped."""
+    first = []
+    for path in SCHEDULERS.glob("elasticluster-job-ids-*/job_ids.json") if snapshot.series != series else ():
+        with contextlib.suppress(OSError, ValueError):
+            scheduler = json.loads(path.read_text())
+            first.append(max(int(Path(scheduler["choice"]).read_text()), scheduler["minimum"], 1))
+    return range(min(first), snapshot.last_job_id + 1) if first else range(0)
+
+
+def find_job_output(top: Path, ids: range) -> Path | None:
+    """Return the relative path of a file that has a scheduler's default name for one of these jobs."""
+    for path, _ in walk(top) if ids else ():
+        if DEFAULT_NAME_RE.fullmatch(path.name) and parse_ids(path.name)[0] in ids:
+            return path.relative_to(top)
+    return None
 
 
 def restore(settings: Settings, request: dict[str, Any]) -> dict[str, Any]:
     """Restore the request's ``paths`` from one of its ``candidates``, and return what was done."""
-    home = pwd.getpwnam(settings.login).pw_dir
-
-    def resolve(text: str) -> Path:
-        relative = text[2:] if text == "~" or text.startswith("~/") else text
-        path = Path("/", posixpath.normpath(posixpath.join(home, relative)).lstrip("/"))
-        return HOME.resolve() / path.relative_to(HOME) if _is_within(path, HOME) else path  # it may be a link
-
+    resolve = functools.partial(resolve_path, login=settings.login)
     require_volumes(settings)
     paths = [resolve(text) for text in request["paths"]]
     with _lock(), open_repository(settings) as repository:
@@ -137,6 +173,7 @@ class _Restore:
     ) -> None:
         self._repository, self._snapshot, self._owners = repository, snapshot, owners
         self._roots = [Path(root).resolve() for root in settings.roots]
+        self._reusable_ids = find_reusable_ids(snapshot, settings.series)
         self._homes = {Path(old): Path(new) for old, new in owners.homes.items()}
 
     def restore_copy(self, paths: Sequence[Path], target: Path) -> dict[str, Any]:
@@ -172,7 +209,7 @@ class _Restore:
             skipped=[*own_files, *list_mounts(), *self._roots],
             overwrite=overwrite,
         )
-        moved = {}
+        moved, at_risk = {}, ""
         for root in self._roots:
             selected = [path for path in paths if _find_root(path, self._roots) == root]
             if any(path in root.parents for path in paths):  # a volume inside a wanted directory
@@ -183,10 +220,12 @@ class _Restore:
                     source = tree / root.relative_to("/")
                     if source.is_dir() and not source.is_symlink():
                         moved.update(self._rename_homes(source) if root == HOME else {})
+                        if output := find_job_output(source, self._reusable_ids):
+                            at_risk = str(root / output)
                         merge.move_contents(source, directory, root)
         os.sync()
         counts = {"restored": merge.restored, "unchanged": merge.unchanged, "kept": len(merge.kept)}
-        return {**counts, "kept_paths": merge.kept[:MAX_LISTED], "moved": moved}
+        return {**counts, "kept_paths": merge.kept[:MAX_LISTED], "moved": moved, "output_at_risk": at_risk}
 
     def _extract(self, paths: Sequence[Path], tree: Path) -> None:
         self._repository.extract(self._snapshot.id, [*map(str, paths)], tree)
