@@ -58,6 +58,9 @@ def _list_version_9(cluster: dict[str, Json]) -> _Additions:
     )
     yield cluster, {"has_worked": has_worked, "waiting_edit": None, "fallback": None}
     yield cluster, {"kept_runs": [], "backup": None}
+    for name, backup in (("waiting_edit", cluster.get("backup")), ("fallback", None)):
+        for edit in _find(cluster, name):
+            yield from ((settings, {"backup": backup}) for settings in _find(edit, "settings"))
     yield from ((run, {"attempt": 1, "is_kept": False}) for run in _find(cluster, "runs"))
     yield cluster, {"bake_workers": False, "image_builds": {}}
     for interval in _find(cluster, "unconfirmed_intervals"):
