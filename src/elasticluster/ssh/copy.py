@@ -113,12 +113,11 @@ class Copier(Transfer):
         self.dangling = [*omissions.dangling.values()]
         unsearched = dict.fromkeys(omissions.inaccessible, "files behind it may be missing")
         if failures := {**omissions.unreadable, **unsearched, **failed}:
-            may_use_root = not (self._upload or self._user)
             raise _create_error(
                 f"The copy is incomplete. Cannot read {format_failures(failures)}",
                 self._get_exit_code(),
-                "The other files were copied. Fix or exclude these, and repeat the copy."
-                + " To read other users' files, add `--sudo`." * may_use_root,
+                "The other files were copied. Fix or exclude these, and repeat the copy. "
+                f"{self._suggest_root()}".rstrip(),
             )
         if not (self._has_transferred or changing):
             has_files = any(stat.S_ISREG(entry.mode) for entry in listing.entries)
@@ -266,11 +265,15 @@ class Copier(Transfer):
             self._has_rsync = copier.has_rsync()
         if status or not line:
             hint = "Copying needs Python 3 on the node, which `setup` installs." * (status == _NOT_FOUND)
+            hint = self._suggest_root() if reason.endswith("Permission denied") else hint
             raise _create_error(f"The copy failed on {node}: {reason}", self._get_exit_code(), hint)
         if rejected := common.get("rejected"):
             hint = f"Of the node's variables, only ${', $'.join(copier.VARIABLES)} are expanded. {_ESCAPE}"
             raise UsageError(rejected, hint=hint if "$" in rejected else _ESCAPE)
         return decode_reply(_REPLIES[verb], line, node=node, request=request, limit=_MAX_REPLY)
+
+    def _suggest_root(self) -> str:
+        return "" if self._upload or self._user else "To read other users' files, add `--sudo`."
 
     def _get_exit_code(self) -> int:
         return _RSYNC_INCOMPLETE if self._has_rsync else 1

@@ -145,6 +145,16 @@ def test_unreadable_files_fail_the_copy_after_the_others_have_arrived(copy):
 
 
 @over("download stream")
+@pytest.mark.parametrize("source", ["private", "private/notes"])
+def test_download_from_a_private_directory_suggests_sudo(copy, source):
+    create("private/notes")
+    Path("private").chmod(0)
+    with pytest.raises(ClusterError, match="Permission denied") as caught:
+        copy(source, "got")
+    assert "--sudo" in caught.value.hint
+
+
+@over("download stream")
 @pytest.mark.full
 @pytest.mark.parametrize(("source", "offender"), [("o/**/*.csv", "o/private"), ("o/a/", "link")])
 def test_pattern_or_link_that_reaches_an_unreadable_directory_fails_the_copy(copy, source, offender):
