@@ -97,7 +97,8 @@ def printable(text: str) -> str:
 def format_names(names: Collection[str]) -> str:
     """Join the first few names and summarize the rest as a count."""
     shown = ", ".join([*names][:_MAX_NAMES])
-    return f"{shown} and {len(names) - _MAX_NAMES} others" if len(names) > _MAX_NAMES else shown
+    rest = len(names) - _MAX_NAMES
+    return f"{shown} and {rest} other{'s' if rest > 1 else ''}" if rest > 0 else shown
 
 
 def is_uuid(text: str) -> bool:

@@ -13,6 +13,7 @@ from elasticluster.naming import (
     check_cluster_name,
     check_kind,
     check_node_name,
+    format_names,
     new_uuid,
     object_name,
 )
@@ -106,3 +107,10 @@ def test_naming_policy_avoids_duplicates_after_freeing_the_last_name():
 def test_naming_policy_reports_an_unparsable_name(snapshot: Snapshot):
     with snapshot.raises(ValueError, "frontend"):
         NodeNamingPolicy().use("frontend", "frontend")
+
+
+@pytest.mark.parametrize(
+    ("names", "rest"), [("abcde", ""), ("abcdef", " and 1 other"), ("abcdefg", " and 2 others")]
+)
+def test_long_list_of_names_ends_with_a_count(names, rest):
+    assert format_names(names) == f"a, b, c, d, e{rest}"

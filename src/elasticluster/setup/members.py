@@ -193,7 +193,8 @@ def _format_wait_notice(working: Mapping[str, str]) -> str:
     for name, work in working.items():
         nodes[work].append(name)
     entries = [f"{work} on {', '.join(names)}" for work, names in nodes.items()]
-    more = f" and {len(entries) - _MAX_LISTED} others" if len(entries) > _MAX_LISTED else ""
+    rest = len(entries) - _MAX_LISTED
+    more = f" and {rest} other{'s' if rest > 1 else ''}" if rest > 0 else ""
     return f"Waiting for {'; '.join(entries[:_MAX_LISTED])}{more} to finish."
 
 
