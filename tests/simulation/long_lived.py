@@ -36,4 +36,5 @@ class LongLived:
             record = self.state.records["a"]
             ours = {key for key, item in self.state.instances.items() if item.tags.uuid == record.uuid}
             workers = {key for key in ours if self.state.instances[key].tags.kind == "compute"}
+            workers -= self.site.builders  # one may still be saving its image; see `worker_images.py`
             assert workers <= {node.instance_id for node in record.nodes}, "a surviving worker is orphaned"
