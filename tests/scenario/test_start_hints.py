@@ -32,7 +32,7 @@ def test_hint_to_recreate_a_cluster_keeps_its_overrides(world):
     world.config["cluster/a"]["volumes"] = "data:10:/data"
     world.ok("start a --set start_timeout=700")
     world.config["cluster/a"]["volumes"] = "data:10:/moved"
-    assert "start a --name a --set=start_timeout=700`" in world.ok("start a --dry-run")
+    assert "start a --set=start_timeout=700`" in world.ok("start a --dry-run")
 
 
 def test_limit_is_announced_as_applying_even_if_setup_fails(world):

@@ -38,9 +38,14 @@ class CommandLine:
         return shlex.join(self.argv)
 
 
+def format_start(template: str, name: str) -> tuple[str, ...]:
+    """Return the words of a cluster's `start` command, with `--name` only if it is needed."""
+    return ("start", template) if name == template else ("start", template, "--name", name)
+
+
 def suggest_start(template: str, name: str, *options: object) -> CommandLine:
     """Return the command that completes a cluster and applies its template's edits."""
-    return CommandLine("start", template, "--name", name, *options)
+    return CommandLine(*format_start(template, name), *options)
 
 
 def suggest_recreating(cluster: _Cluster) -> CommandLine:

@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
-from elasticluster._util.hints import CommandLine, format_set_options
+from elasticluster._util.hints import CommandLine, format_set_options, format_start
 from elasticluster.cluster._edits.waiting import get_overrides
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.edit_report import EditReport
@@ -97,7 +97,7 @@ def describe_cluster(
     changed = {name for change in changes for name in (change.key, change.section.partition("/")[0])}
     hidden = tuple(key for key in get_overrides(record) if changed.intersection(list_fallbacks(key)))
     cluster = AffectedCluster(name=record.name, hidden=hidden)
-    bring_up = ("resume", record.name) if record.paused else ("start", record.template, "--name", record.name)
+    bring_up = ("resume", record.name) if record.paused else format_start(record.template, record.name)
     try:
         report = _compare(creator, record, after)
     except ElastiClusterError as error:

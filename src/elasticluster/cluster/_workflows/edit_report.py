@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from elasticluster._settings.masking import format_overrides
-from elasticluster._util.hints import CommandLine, format_set_options
+from elasticluster._util.hints import CommandLine, format_set_options, format_start
 from elasticluster.cluster._edits.waiting import get_overrides
 from elasticluster.cluster._workflows.edits import Edits, Scope, is_flavor_edit
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
@@ -134,9 +134,7 @@ class EditReport:
     @property
     def _bring_up(self) -> tuple[str, ...]:
         record = self._record
-        if record.paused:
-            return "resume", record.name
-        return "start", record.template, *(() if record.template == record.name else ("--name", record.name))
+        return ("resume", record.name) if record.paused else format_start(record.template, record.name)
 
     def _can_replace(self, names: Sequence[str]) -> bool:
         return can_replace_nodes(self._record, self._edits.draft.context(), names)

@@ -4,7 +4,7 @@ test_job_query_fails_if_scheduler_is_unreachable:
 test_job_query_fails_if_master_is_down:
 - 'Could not query the controller for running jobs: the node is unreachable.
 
-  Run `elasticluster start slurm --name slurm` to restart the nodes.'
+  Run `elasticluster start slurm` to restart the nodes.'
 test_removal_drains_every_service_on_the_node:
 - Waiting for job moving-files on compute001 to finish.
 test_new_nodes_are_marked_failed_if_the_master_fails_while_they_join:
