@@ -16,6 +16,7 @@ from tornado.ioloop import PeriodicCallback  # type: ignore[import-not-found]
 from tornado.web import OutputTransform  # type: ignore[import-not-found]
 
 CHECK_SECONDS = 20
+LAYOUT_PATH = "lab/api/workspaces/"  # an open tab saves its layout there every ten seconds
 
 
 class IdleTimer:
@@ -27,8 +28,9 @@ class IdleTimer:
         PeriodicCallback(self.check, CHECK_SECONDS * 1000).start()
 
     def note_request(self, request: Any) -> Any:
-        """An open tab only reads. Tornado calls this for each request, and expects a transform."""
-        if request.method not in ("GET", "HEAD"):
+        """Count a change as activity. Tornado calls this for each request, and expects a transform."""
+        is_layout = request.path.startswith(self._server.base_url + LAYOUT_PATH)
+        if request.method not in ("GET", "HEAD") and not is_layout:
             self._last_active = time.time()
         return OutputTransform(request)
 
