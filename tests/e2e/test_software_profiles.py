@@ -7,7 +7,6 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
-from urllib.error import HTTPError
 from urllib.parse import urlsplit
 
 import pytest
@@ -392,13 +391,6 @@ def test_pause_leaves_no_running_or_waiting_job(course):
     stop(alan)
 
 
-def shows(window, text):
-    try:
-        return text in window.run("return document.body.innerText")
-    except HTTPError:  # the page is being redirected
-        return False
-
-
 @contextmanager
 def run_cell_in_browser(course, profile, worker):
     """Keep the tab open afterward."""
@@ -417,17 +409,17 @@ def run_cell_in_browser(course, profile, worker):
     with browser(course.home / f"browser-{time.monotonic_ns()}", *options) as window:
         window.go(f"{course.public_url}/hub/user-redirect/lab/tree/task.ipynb")
         window.click("//*[@id='provider_login']")
-        wait_for(lambda: shows(window, "Authorize"))
+        window.wait_for_text("Authorize")
         window.run("document.querySelector('input[name=sub]').value = 'lovelace'")
         window.click("//button[text()='Authorize']")
-        wait_for(lambda: shows(window, "small: 1 CPU, for up to 2 hours"))
+        window.wait_for_text("small: 1 CPU, for up to 2 hours")
         window.click(f"//input[@value='{profile}']")
         window.click("//button[text()='Start']")
-        wait_for(lambda: shows(window, "Waiting for a worker to boot"), 300)
-        wait_for(lambda: shows(window, "task.ipynb"), 900)
+        window.wait_for_text("Waiting for a worker to boot", 300)
+        window.wait_for_text("task.ipynb", 900)
         window.wait_for_kernel()
         window.click("//*[@data-command='notebook:run-cell-and-select-next']")
-        wait_for(lambda: shows(window, f"runs on {worker}"), 300)
+        window.wait_for_text(f"runs on {worker}", 300)
         assert urlsplit(window.run("return location.href")).path.startswith("/user/ada/")
         yield
 

@@ -52,7 +52,7 @@ class Browser:
         """Run a script in the page and return its result."""
         return call(f"{self._session}/execute/sync", {"script": script, "args": []})
 
-    def wait_for_text(self, text: str) -> None:
+    def wait_for_text(self, text: str, seconds: float = 120) -> None:
         """Wait until the page has loaded and shows a text. A failure reports the page and its console."""
         messages, shown = [], ""
 
@@ -60,7 +60,10 @@ class Browser:
             nonlocal shown
             log = [entry["message"] for entry in call(f"{self._session}/se/log", {"type": "browser"})]
             messages.extend(log)
-            shown = self.run("return document.body.innerText")
+            try:
+                shown = self.run("return document.body.innerText")
+            except HTTPError as error:  # the page is being redirected
+                shown = f"({error})"
             # Chromium aborts pending requests when the host's interfaces change, as when a container starts.
             # If the page's own request is one of them, an error page takes its place.
             if any("ERR_NETWORK_CHANGED" in message for message in (*log, shown)):
@@ -69,7 +72,7 @@ class Browser:
             return text in shown
 
         try:
-            wait_for(is_shown)
+            wait_for(is_shown, seconds)
         except AssertionError:
             report = (f"The page does not show {text!r}:", shown[-2000:], "Console:", *messages[-20:])
             raise AssertionError("\n".join(report)) from None
