@@ -136,9 +136,15 @@ def delete_files_at_limit(cluster: ClusterUnderTest) -> None:
     assert measure_file(cluster, "/home/ada/more") < 10  # `big` still counts
     assert run_as(cluster, "ada", "rm big more") == ""
 
-    def check_space_is_free() -> None:  # the worker may still have the deleted file open
+    # The worker may keep the deleted file open until it has finished a write, for which Ada leaves no room.
+    def write_again() -> None:
         assert run_as(cluster, "ada", "head -c 15M /dev/zero >big && echo written") == "written"
 
+    def check_space_is_free() -> None:
+        used, limit = cluster.ssh("sudo repquota -O csv /home | grep ^ada, | cut -d, -f4,6").split(",")
+        assert (int(used) // 1024, int(limit) // 1024) == (15, 20)
+
+    cluster.retry(write_again)
     cluster.retry(check_space_is_free)
     cluster.retry(lambda: check_bob_can_work(cluster))
 

@@ -10,7 +10,7 @@
 # Their file is rebuilt whenever they are turned on, because other clusters may have used the volume meanwhile.
 set -eu
 unit=elasticluster-quota.service file=elasticluster.quota settings=/run/elasticluster-quota
-headroom_kb=8192
+headroom_kb=8192 max_excess_kb=65536
 bytes_per_file=16384 # the default of mke2fs, so that inodes are shared like space
 
 describe_home() { findmnt --noheadings --output "$1" --target /home | tail -n 1; }
@@ -55,17 +55,18 @@ turn_on() {
 
 # An NFS client that reaches the limit in a large write may retry it forever (seen with Linux 6.12). It keeps the file open
 # meanwhile, so deleting the file frees nothing. A user who is at the limit although their home has shrunk therefore gets
-# enough headroom for that write, until the space is free.
+# enough headroom for that write, until the space is free. If their next file takes the headroom first, they get it again.
 set_limits() {
   read -r kilobytes login <$settings
   point=$(describe_home TARGET)
-  full=$(report "$point" | awk -F, -v least=$((kilobytes - 1024)) '$4 + 0 >= least { printf "%s,", $1 }')
+  full=$(report "$point" | awk -F, -v least=$((kilobytes - 1024)) '$4 + 0 >= least { printf "%s=%s,", $1, $4 }')
   getent passwd | awk -F: -v login="$login" '$3 >= 1000 && $3 != login && $6 ~ "^/home/" { print $3, $6 }' |
     while read -r uid home; do
       space=$kilobytes
-      case $full in *"#$uid,"*)
-        visible=$(du -skx "$home" 2>/dev/null | cut -f1)
-        [ "${visible:-0}" -ge $((kilobytes - 2048)) ] || space=$((kilobytes + headroom_kb))
+      case $full in *"#$uid="*)
+        used=${full#*"#$uid="} visible=$(du -skx "$home" 2>/dev/null | cut -f1)
+        excess=$((${used%%,*} + headroom_kb - kilobytes))
+        [ "${visible:-0}" -ge $((kilobytes - 2048)) ] || space=$((kilobytes + (excess < max_excess_kb ? excess : max_excess_kb)))
         ;;
       esac
       echo "$uid 0 $space 0 $((kilobytes * 1024 / bytes_per_file))"
