@@ -31,7 +31,7 @@ def test_class_keeps_its_accounts_passwords_sessions_and_files(new_user, engine,
         return result.stdout
 
     def list_owners():
-        return teacher.ssh("stat -c '%n %u %U' /home/*", "physics")
+        return {*teacher.ssh("stat -c '%n %u %U' /home/*", "physics").splitlines()}
 
     roster = teacher.home / "roster.csv"
     roster.write_text("\n".join(ROSTER), encoding="utf-8")
@@ -57,7 +57,7 @@ def test_class_keeps_its_accounts_passwords_sessions_and_files(new_user, engine,
         teacher.ok("setup", "physics", timeout=2400)
 
         assert read_logins(teacher.ok("handout", "physics", "--csv")) == logins
-        assert list_owners() == owners
+        assert list_owners() == {*owners, "/home/class-files 1000 debian"}
         student.start_kernel()  # with the same cookies
         assert student.run("!srun cat answer").endswith("42")
         assert Student(student.url, "jg2", str(certificate)).log_in(logins["jg2"]["password"]) == 302
