@@ -83,8 +83,8 @@ def run_as(cluster: ClusterUnderTest, student: str, command: str) -> str:
 
 
 def measure_file(cluster: ClusterUnderTest, path: str) -> int:
-    """Return a file's size in MiB, rounded up."""
-    return int(cluster.ssh(f"sudo du --apparent-size -m {path}").split()[0])
+    """Return the whole MiB that a file occupies. NFS reorders writes, so one at the quota can have holes."""
+    return int(cluster.ssh(f"sudo du -k {path}").split()[0]) // 1024
 
 
 def check_bob_can_work(cluster: ClusterUnderTest) -> None:
@@ -100,7 +100,7 @@ def start(cluster: ClusterUnderTest) -> None:
 
 def fill_quota_from_job(cluster: ClusterUnderTest) -> None:
     assert "Disk quota exceeded" in run_as(cluster, "ada", f"srun {FILL}")
-    assert 10 < measure_file(cluster, "/home/ada/big") <= 20
+    assert 10 < measure_file(cluster, "/home/ada/big") < 20
     check_bob_can_work(cluster)
     cluster.ssh(f"{FILL} && rm big")  # the login user is exempt
 
