@@ -151,6 +151,7 @@ def test_provider_needs_https(files):
         ("[ada@example.org, alan]", {"teachers": "Ada@example.org,alan,alan2"}, []),
         ("[ada@example.org]", {"teachers": "ada@exampel.org"}, ["did you mean 'ada@example.org'?"]),
         ("[ada@example.org]", {"teachers": "grace"}, ["no user 'grace'"]),
+        ("[ada@example.org]", {"teachers": "[12345]"}, ["no user '12345'"]),
     ],
 )
 def test_provider_or_teacher_that_matches_nobody_gets_a_warning(files, guests, values, expected):

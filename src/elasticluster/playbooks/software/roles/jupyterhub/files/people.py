@@ -68,7 +68,7 @@ def main(cluster: str) -> None:
     guests = {*(list_accounts(cluster) or {"current": {}})["current"]}
     users = {*request["users"], *guests}
     addresses = map_addresses(guests)
-    named = {addresses.get(name.lower(), name) for name in request["teachers"]}
+    named = {addresses.get(name.lower(), name) for name in map(str, request["teachers"])}
     teachers, admins = users & named, users & {*request["admins"]}
     if teachers and shutil.which("sudo"):
         admins |= {user for user, is_admin in map_parallel(has_sudo, users - admins).items() if is_admin}

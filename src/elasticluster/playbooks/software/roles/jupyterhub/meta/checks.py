@@ -99,7 +99,7 @@ def variable_warning(name: str, value: Any, cluster: Any) -> str:
             "set global_var_common_guests to a roster that has addresses"
         )
     if name == "jupyterhub_teachers" and isinstance(value, list):
-        return _check_teachers(value, cluster)
+        return _check_teachers([*map(str, value)], cluster)
     is_needed = name in _WORKER_SETTINGS or (name == "jupyterhub_packages" and "://" in str(value))
     if not (is_needed and "jupyterhub" in cluster.groups[cluster.kind]):
         return ""
