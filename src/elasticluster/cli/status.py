@@ -208,8 +208,6 @@ def format_status(status: Status) -> str:
 
 
 def _list_notes(status: Status) -> Iterator[str]:
-    from elasticluster.engine.plan import list_builders
-
     yield from _explain_waiting_edit(status)
     yield from (note for system in status.systems for note in system.notes)
     for entry in status.nodes:
@@ -218,11 +216,10 @@ def _list_notes(status: Status) -> Iterator[str]:
             yield f"{node.name} is in service again after an earlier failure ({node.failure})."
         if status.stale and node.kind in status.cluster.elastic and node.instance_id and not node.host_keys:
             yield printable(f"{node.name} is instance {node.instance_id}, which was found by its tags.")
-    builders = list_builders(status.cluster, status.other_instances)
     for item in status.other_instances:
         purpose = (
             f"is the image builder of '{item.tags.kind}' nodes"
-            if item in builders
+            if item in status.builders
             else "has the cluster's tag, but belongs to no node"
         )
         yield printable(f"Instance {item.id} ({item.state}) {purpose}.")

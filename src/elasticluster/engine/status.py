@@ -80,6 +80,7 @@ class Status:
         service: the managed autoscaler's status; None if the cluster has none.
         stale: why the record on the frontend could not be read, and the age of the copy used instead.
         other_instances: the instances that have the cluster's tag, but belong to none of its nodes.
+        builders: those of `other_instances` that build worker images.
         backup: the outcome of the backups; None if the cluster makes none.
         warnings: what the user should know, although it does not make the cluster unhealthy.
     """
@@ -99,6 +100,7 @@ class Status:
     other_instances: tuple[Instance, ...] = ()
     warnings: tuple[str, ...] = ()
     backup: BackupStatus | None = None
+    builders: tuple[Instance, ...] = ()
 
     @property
     def state(self) -> ClusterState:
@@ -238,6 +240,7 @@ def read_status(
         service=service,
         stale=stale,
         other_instances=(*inventory.others, *inventory.builders),
+        builders=inventory.builders,
         backup=read_backup_status(current, context, {name for name in probed if not probed[name].failure}),
     )
 
