@@ -60,6 +60,7 @@ _THREADS = "export OMP_NUM_THREADS=$SLURM_CPUS_PER_TASK\n"
 _MPIRUN = "HWLOC_SYNTHETIC='core:8 pu:1' mpirun"
 _GREETING = 'echo "Job $SLURM_JOB_NAME ran as $USER"'
 
+# The universities are inferred from each script's directives and module names, and only partly confirmed.
 SCRIPTS = {
     # Princeton University
     "python": Script(
