@@ -226,3 +226,13 @@ def test_rows_that_canvas_adds_get_no_warning():
     assert [line for line, (_, reason) in sorted(roster.skipped.items()) if "Canvas" in reason] == [2, 3, 7]
     assert not roster.warnings
     assert [line for line, _ in parse_roster(f"{CANVAS},,,,Physics 101,7\n").warnings] == [8]
+
+
+@pytest.mark.parametrize("status", ["Dropped", "WITHDRAWN", "Wait List", "waitlisted", "Not enrolled"])
+def test_student_who_is_not_enrolled_gets_an_account_and_a_warning(status):
+    rows = ["Ada,Drop,ada@example.org,Enrolled", f"Alan,Turing,alan@example.org,{status}"]
+    roster = parse_roster("\n".join(["First name,Last name,Email,Status", *rows]))
+    ((line, warning),) = roster.warnings
+    assert (len(roster.people), line) == (2, 3)
+    assert "Alan Turing" in warning
+    assert status in warning

@@ -110,9 +110,9 @@ class Layout:
     def has_names(self) -> bool:
         return not {*_NAMES}.isdisjoint(self._roles.values())
 
-    def has_other_data(self, row: Row) -> bool:
-        """Return whether a row has a cell, such as a grade, that is not about who it is."""
-        return any(cell for position, cell in enumerate(row.cells) if position not in self._roles)
+    def list_other_data(self, row: Row) -> list[str]:
+        """Return a row's cells, such as grades, that neither name nor identify the person."""
+        return [cell for position, cell in enumerate(row.cells) if cell and position not in self._roles]
 
     def read(self, row: Row) -> Person | None:
         """Return None if the row has no name or identifier."""

@@ -31,6 +31,10 @@ _SUBHEADINGS = 2  # a gradebook's rows of dates and points
 _MAX_NAME = 200
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
 _CANVAS_ROWS = ("Points Possible", "Student, Test", "Test Student")
+_NOT_ENROLLED_RE = re.compile(
+    r"(?i)(web )?(drop(ped)?|withdr(awn|ew)|wait(ing)?[ -]?list(ed)?"
+    "|(un|not )enrolled|cancell?ed|inactive|suspended)"
+)
 _LIST_MARK_RE = re.compile(r"^(\d+[.)]|[-*•])\s+")
 # What other code pages' letters look like in Windows-1252.
 _SYMBOL_RE = re.compile(r"[¡-©¬¯±-³¶¸¹¼-¿×÷†‡‰][^\W\d_]|[^\W\d_][³¹¾¿]|Ã[^\x00-\x7f]")  # noqa: RUF001
@@ -168,6 +172,10 @@ def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterat
             advice = "make sure that the columns below it are the same"
             roster.skip_in_doubt(row, person, "it is another header", advice)
         else:
+            if status := next(filter(_NOT_ENROLLED_RE.fullmatch, layout.list_other_data(row)), ""):
+                name = quote(person.name or person.user)
+                text = f"{name} gets an account, although the row says {quote(status)}"
+                roster.warnings.append((row.line, f"{text}; to prevent that, delete the row"))
             yield row, person
 
 
@@ -193,7 +201,7 @@ def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> 
         if identified and not person.is_identified:
             is_partial = has_full_names and " " not in person.name
             is_rare = count <= max(len(identified), _SUBHEADINGS)
-            if is_rare and is_partial and layout and layout.has_other_data(row):
+            if is_rare and is_partial and layout and layout.list_other_data(row):
                 reason = f"unlike the other rows, it has no {lacked}"
                 roster.skip_in_doubt(row, person, reason, "if it is a person, add one")
                 continue
