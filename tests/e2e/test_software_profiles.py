@@ -75,13 +75,12 @@ class Course:
         self.run("config", "set", "physics", f"{HUB}_domain={DOMAIN}")
         self.run("start", "physics")
 
-    def turn_on_provider(self):
+    def set_issuer(self, issuer):
         self.run(
-            *("config", "set", "physics", f"{HUB}_oidc_issuer={self.issuer}"),
+            *("config", "set", "physics", f"{HUB}_oidc_issuer={issuer}"),
             *(f"{HUB}_oidc_client_id={openid_provider.CLIENT_ID}", f"{HUB}_oidc_client_secret=-"),
             stdin=openid_provider.CLIENT_SECRET,
         )
-        self.started = self.run("setup", "physics")
 
     def write_roster(self, names):
         rows = "".join(f"{name},{name}@example.org\n" for name in names)
@@ -218,15 +217,24 @@ def test_turning_on_the_provider_ends_only_the_students_passwords_sessions_and_t
 
     student, teacher = log_in("ada"), log_in("debian")
     assert list_access(*student) == [True] * 3
-    course.turn_on_provider()
+    course.start_provider()
+    course.set_issuer(f"{course.issuer}/mistyped")
+    failed = course.teacher.run("setup", "physics", timeout=2400)
+    assert failed.returncode != 0
+    assert "jupyterhub_oidc_issuer" in failed.stderr
+    assert list_access(*student) == [True] * 3
+
+    course.set_issuer(course.issuer)
+    course.started = course.run("setup", "physics")
     assert list_access(*student) == [False] * 3
     assert list_access(*teacher) == [True] * 3
     assert "now log in differently" in course.started
 
 
-def test_setup_prints_the_callback_and_status_notes_an_unreachable_provider(course):
+def test_setup_prints_the_callback_and_warns_while_the_provider_is_down(course):
     assert f"{course.public_url}/hub/oauth_callback" in course.started
-    assert "Students cannot log in" in course.started
+    course.ssh("sudo systemctl stop provider")
+    assert "Students cannot log in" in course.run("setup", "physics")
     assert "students cannot log in" in course.run("status", "physics")
     course.start_provider()
     assert "cannot log in" not in course.run("status", "physics")

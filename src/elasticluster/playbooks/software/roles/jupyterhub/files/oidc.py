@@ -1,9 +1,14 @@
 # ruff: noqa: INP001 - runs on nodes
-"""Report the callback address to register with the OpenID provider, and whatever keeps students out."""
+"""Report the callback address to register with the OpenID provider, and whatever keeps students out.
+
+usage: oidc.py
+       oidc.py ISSUER    fail if the hub is about to switch to this issuer, and it cannot be used
+"""
 
 from __future__ import annotations
 
 import json
+import sys
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -32,6 +37,18 @@ def find_provider_error() -> str:
     except ProviderError as error:
         return f"students cannot log in to JupyterHub: {error}"
     return ""
+
+
+def check_new_issuer(issuer: str) -> None:
+    """A switch ends the students' logins. The current issuer is not tested, so an outage is no failure."""
+    if SETTINGS.exists() and issuer != load_provider().get("issuer"):
+        try:
+            discover(issuer)
+        except ProviderError as error:
+            sys.exit(
+                f"The OpenID provider cannot be used: {error}. The students' logins have not changed. "
+                "Check jupyterhub_oidc_issuer, and that this node can reach the provider."
+            )
 
 
 def map_students() -> dict[str, str]:
@@ -67,4 +84,7 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    if sys.argv[1:]:
+        check_new_issuer(sys.argv[1])
+    else:
+        main()

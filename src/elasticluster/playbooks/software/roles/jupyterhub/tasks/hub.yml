@@ -1,4 +1,11 @@
 ---
+- name: Test a new OpenID provider
+  elasticluster_script:
+    name: oidc.py
+    args: ["{{ jupyterhub_oidc_issuer }}"]
+  changed_when: false
+  when: jupyterhub_oidc_issuer != ""
+
 - name: Generate JupyterHub passwords
   elasticluster_script:
     name: passwords.py
