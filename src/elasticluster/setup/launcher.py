@@ -1,8 +1,9 @@
 # mypy: disable-error-code="import-untyped"
 """Run ``ansible-playbook`` with less overhead. This program does not import ElastiCluster.
 
-Arguments: the program's name, Python's search path, and the arguments of ``ansible-playbook``. If the only
-one of those is ``--stand-by``, Ansible is loaded first, and they are then read from standard input as JSON.
+Arguments: the program's name, Python's search path, and the arguments of ``ansible-playbook``. If those
+are ``--stand-by ROLE...``, Ansible and these role directories are loaded first, and the real arguments are
+then read from standard input as JSON.
 """
 
 from __future__ import annotations
@@ -13,7 +14,10 @@ import gc
 import importlib
 import inspect
 import json
+import runpy
+import select
 import sys
+from pathlib import Path
 
 _PLUGINS = (
     *("action.normal", "become.sudo", "callback.default", "connection.ssh", "shell.sh", "strategy.linear"),
@@ -44,6 +48,16 @@ def load_ahead() -> None:
     inspect.stack()  # the first call indexes all modules, and Ansible makes one for each play
 
 
+def load_roles(roles: list[str]) -> None:
+    """Load the roles until the arguments arrive. The run itself will report any error in them."""
+    with contextlib.suppress(Exception):
+        preload = runpy.run_path(str(Path(__file__).with_name("preload.py")))["preload"]
+        with contextlib.closing(preload([*map(Path, roles)])) as steps:
+            for _ in steps:
+                if select.select([sys.stdin], [], [], 0)[0]:
+                    return
+
+
 def main() -> None:
     del sys.argv[0]
     sys.path[:] = sys.argv.pop(1).split(":")
@@ -52,8 +66,10 @@ def main() -> None:
     from ansible.cli import playbook
 
     share_immutable_values()
-    if sys.argv[1:] == ["--stand-by"]:
+    if sys.argv[1:2] == ["--stand-by"]:
         load_ahead()
+        if roles := sys.argv[2:]:
+            load_roles(roles)
         sys.argv[1:] = json.load(sys.stdin)
     playbook.main()
 

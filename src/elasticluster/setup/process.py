@@ -64,7 +64,11 @@ def start_ansible(
     verbose: bool = False,
     standby: bool = False,
 ) -> Iterator[AnsibleProcess]:
-    """Start Ansible, and terminate it when the ``with`` block exits."""
+    """Start Ansible, and terminate it when the ``with`` block exits.
+
+    Args:
+        standby: whether the command reads its arguments from :meth:`AnsibleProcess.send_arguments`.
+    """
     errors = run_dir / "errors"
     reader, writer = os.pipe()
     paused, resumer = os.pipe()
@@ -80,7 +84,7 @@ def start_ansible(
         os.fdopen(writer, "wb") as write_end,
         errors.open("wb") as output,
         child(
-            [*command, "--stand-by"] if standby else command,
+            command,
             cwd=_get_cwd(run_dir),
             env={**variables, **{name: str(number) for name, number in descriptors.items()}},
             pass_fds=[*descriptors.values()],

@@ -36,8 +36,8 @@ from elasticluster.setup.pull.batch import Batch
 from elasticluster.setup.pull.choice import Chooser
 from elasticluster.setup.releases import find_image_problems
 from elasticluster.setup.settings import PLAYBOOKS, PULL, Settings
-from elasticluster.setup.strategy import select_strategy
-from elasticluster.setup.systems import SOFTWARE_ROLES
+from elasticluster.setup.strategy import STRATEGY, select_strategy
+from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES
 from elasticluster.setup.tunnels import tunnels
 
 _CALLBACKS = Path(__file__).with_name("callback")
@@ -128,10 +128,19 @@ def stand_by(settings: Settings, cluster: ClusterRecord) -> Iterator[None]:
         if not settings.command:
             run_dir = stack.enter_context(_create_run_dir())
             variables = environment(run_dir, settings, cluster)
-            ansible = stack.enter_context(start_ansible(run_dir, ansible_playbook(), variables, standby=True))
+            roles = _list_roles_to_preload(settings) if variables["ANSIBLE_STRATEGY"] == STRATEGY else []
+            command = [*ansible_playbook(), "--stand-by", *roles]
+            ansible = stack.enter_context(start_ansible(run_dir, command, variables, standby=True))
             _standby.set(_Standby(run_dir=run_dir, variables=variables, ansible=ansible, cleanup=stack))
             stack.callback(_standby.set, None)
         yield
+
+
+def _list_roles_to_preload(settings: Settings) -> list[str]:
+    """Return none for a custom setup, because loading a role early changes the precedence of its plugins."""
+    if settings.own_playbooks or not all(system.is_bundled for system in settings.systems):
+        return []
+    return [str(folder) for folder in (ROLES / "common", *(system.folder for system in settings.systems))]
 
 
 def _find_standby(settings: Settings, job: SetupJob, *, is_ordinary: bool) -> _Standby | None:

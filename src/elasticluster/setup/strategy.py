@@ -14,6 +14,8 @@ from pathlib import Path
 
 from elasticluster.setup.installed import ansible_home
 
+STRATEGY = "elasticluster_linear"
+
 _INTERNALS = {
     "_internal/_task.py": ("TaskContext",),
     "_internal/_templating/_engine.py": ("_compile_template", "_compile_expression"),
@@ -44,7 +46,7 @@ _log = logging.getLogger("elasticluster")
 
 def select_strategy() -> str:
     """Return the bundled strategy if it supports the installed Ansible, otherwise the slower original."""
-    return "elasticluster_linear" if _is_supported(ansible_home()) else "linear"
+    return STRATEGY if _is_supported(ansible_home()) else "linear"
 
 
 @functools.cache  # also warns only once

@@ -48,7 +48,7 @@ _LOADS_FILE_RE = re.compile(r"\{%.?\s*(extends|from|import|include)\b")  # depen
 _HAS_UNIFIED_RESULTS = hasattr(TaskContext, "create")  # ansible-core 2.21 and later
 _POLL_SECONDS = 0.05
 _UNSET = object()
-_PRECOMPILE_AT = 2  # forks of one task; a task that runs on one host would only be templated twice
+_PRECOMPILE_AT = 3  # forks of one task; with fewer hosts, this would only delay the last one
 
 
 def _memoize(compile_source: Callable[..., Any]) -> Callable[..., Any]:
@@ -80,7 +80,7 @@ _PATCHES = (
 
 
 @contextlib.contextmanager
-def _patch_templating() -> Iterator[None]:
+def patch_templating() -> Iterator[None]:
     """Speed up templating in this process and its forks. Rendered values are never cached."""
     with contextlib.ExitStack() as stack:
         for owner, name, replacement in _PATCHES:
@@ -138,7 +138,7 @@ class StrategyModule(linear.StrategyModule):  # type: ignore[misc]
         if not _is_bundled(task._role._role_path if task._role else task.get_path()):
             super()._queue_task(host, task, task_vars, play_context)
             return
-        with _patch_templating():
+        with patch_templating():
             variables = {**task_vars, "ansible_search_path": task.get_search_path()}
             condition = self._find_false_condition(task, variables)
             if condition is None and task.action not in _LOCAL_ACTIONS:
