@@ -4,10 +4,10 @@ import json
 import subprocess
 from pathlib import Path
 
-import ansible
 import pytest
 from tests.clouds import strict_s3
 from tests.support.e2e.images import built
+from tests.support.playbooks.modules import JSONARGS
 
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
@@ -21,7 +21,6 @@ RUN apt-get -qq update && apt-get -qq install --no-install-recommends fuse3 ipro
 """
 MOUNTS = {
     PLAYBOOKS: "/playbooks",
-    Path(ansible.__file__).parent: "/python/ansible",
     Path(strict_s3.__file__): "/s3.py",
 }
 BUCKETS = "python3 /playbooks/roles/elasticluster_storage/files/buckets.py"
@@ -120,9 +119,9 @@ def test_ufw_admits_the_subnet_and_exactly_the_open_ports(run):
         return run("python3", CONNECT.format(source=source, port=port)) == "True"
 
     def open_ports(*entries):
-        arguments = json.dumps({"ANSIBLE_MODULE_ARGS": {"state": "absent", "open": entries}})
-        output = run("PYTHONPATH=/python python3 /playbooks/library/elasticluster_firewall.py", arguments)
-        return json.loads(output)["changed"]
+        arguments = json.dumps({"_ansible_check_mode": False, "state": "absent", "open": entries})
+        source = (PLAYBOOKS / "library/elasticluster_firewall.py").read_text()
+        return json.loads(run("python3", source.replace(JSONARGS, arguments)))["changed"]
 
     trust = "sh /playbooks/roles/common/files/firewall.sh '10.0.0.1 10.0.0.7'"
     assert (run(trust), open_ports("8000/tcp")) == ("", False)  # ufw is installed, but not active

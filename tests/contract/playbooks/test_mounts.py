@@ -108,25 +108,26 @@ def test_server_creates_the_workers_mount_points_in_exported_directories(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("state", "new_unit", "verb"),
+    ("state", "server", "verb"),
     [
-        ("inactive", "yes", "start"),
-        ("activating", "yes", "restart"),
-        ("activating", "no", "start"),
-        ("active", "yes", "start"),
+        ("inactive", "former", "start"),
+        ("activating", "former", "restart"),
+        ("activating", "current", "start"),
+        ("active", "former", "start"),
     ],
 )
-def test_only_an_attempt_to_mount_a_former_home_server_is_abandoned(node, tmp_path, state, new_unit, verb):
+def test_only_an_attempt_to_mount_a_former_home_server_is_abandoned(node, tmp_path, state, server, verb):
     systemctl = f"""case $1 in
         is-active) [ "$2" = --quiet ] || echo {state}; [ {state} = active ] ;;
+        show) echo {server}:/home ;;
         *start) echo "$1" ;;
     esac"""
     install(tmp_path / "bin", "systemctl", systemctl)
     install(tmp_path / "bin", "findmnt", "")
-    output, _ = node(f"sh {ROLES}/common/files/mount-home.sh {new_unit}")
+    output, _ = node(f"sh {ROLES}/common/files/mount-home.sh current:/home")
     assert output.split() == ([verb] if state == "active" else ["changed", verb])
 
 
 def test_local_file_system_does_not_pass_for_the_shared_home(node):
-    output, _ = node(f"if sh {ROLES}/common/files/mount-home.sh yes; then exit 1; fi")
+    output, _ = node(f"if sh {ROLES}/common/files/mount-home.sh current:/home; then exit 1; fi")
     assert "this node has its own file system there" in output

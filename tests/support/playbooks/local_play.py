@@ -121,5 +121,6 @@ def play(folder: Path, *steps: dict[str, Any]) -> subprocess.CompletedProcess[st
 
 
 def step(name: str) -> dict[str, Any]:
-    (found,) = [task for task in tasks() if task["name"] == name]
+    steps = [item for task in tasks() for item in task.get("elasticluster_steps", {}).get("steps", ())]
+    (found,) = [task for task in [*tasks(), *steps] if task["name"] == name]
     return found

@@ -1,5 +1,6 @@
 """The scripts that prepare a node for Ansible, run on a scratch directory with stub commands."""
 
+import json
 import re
 import sys
 from importlib.resources import files
@@ -45,6 +46,29 @@ def test_bootstrap_requires_python_3_9(tmp_path, minor, accepted):
     script = relocate((ROLES / "common/files/bootstrap.sh").read_text(), tmp_path)
     result = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
     assert (result.returncode == 0, "Python 3.9" in result.stderr) == (accepted, not accepted)
+
+
+@pytest.mark.parametrize(
+    ("result", "warning"),
+    [('{"v1": {"errors": []}}', ""), ('{"v1": {"errors": ["runcmd"]}}', "cloud-init failed: status: error ")],
+)
+def test_bootstrap_waits_for_cloud_init_and_asks_it_only_about_errors(tmp_path, result, warning):
+    create(
+        tmp_path, {"etc/os-release": "ID=debian", "proc/uptime": "1.0", "proc/sys/kernel/hostname": "node"}
+    )
+    create(tmp_path, {"run/cloud-init/future.json": result})
+    for name in ("use_proxy", "use_mirror", "expire_lists", "trust_certificates", "create_gpu_devices"):
+        install(tmp_path, name, "")
+    for name in ("apt-get", "dpkg-query", "python3", "sudo", "touch"):
+        install(tmp_path, name, "")
+    install(tmp_path, "id", "echo 0")
+    install(tmp_path, "cloud-init", "echo status: error; exit 1")
+    jobs = f"""cd {tmp_path}/run/cloud-init
+        if [ -e polled ]; then mv future.json result.json; else : >polled; echo 7 cloud-final.service; fi"""
+    install(tmp_path, "systemctl", jobs)
+    script = relocate((ROLES / "common/files/bootstrap.sh").read_text(), tmp_path)
+    done = on(tmp_path, "sh", "-c", script, "bootstrap", "node", "", "", "", "", "", "0", "", "admin")
+    assert json.loads(done.stdout)["warning"] == warning
 
 
 def test_bootstrap_explains_failure_to_set_hostname(tmp_path):

@@ -65,7 +65,7 @@ class ActionModule(_SCRIPT_PLUGIN["ActionModule"]):  # type: ignore[misc,valid-t
                     return result
                 results[step.number] = result
                 break
-            if condition := tasks[step.number].get("changed_when"):
+            if (condition := tasks[step.number].get("changed_when")) is not None:
                 templar = self._templar.copy_with_new_env(available_variables={**task_vars, "result": result})
                 result["changed"] = templar.evaluate_conditional(condition)
             results[step.number] = result

@@ -1,4 +1,5 @@
-# ruff: noqa: INP001 - Ansible loads it by its path
+#!/usr/bin/python
+# ruff: noqa: E402, EXE001, T201 - JSONARGS module; see docs/architecture.md
 """Ansible module that limits ports to trusted networks, now and at every boot.
 
 The rules have their own nftables table and only drop packets, so firewalld and other firewalls keep working.
@@ -16,14 +17,19 @@ Options:
 
 from __future__ import annotations
 
+import sys
+
+sys.path = [*filter(None, sys.path)]  # do not import from the login user's directory
+
 import json
 import os
+import shutil
+import subprocess
 from ipaddress import collapse_addresses, ip_network
 from pathlib import Path
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-untyped]
-
+_PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 STATE = Path("/etc/elasticluster/firewall.json")
 RULES = Path("/etc/elasticluster/firewall.nft")
 SERVICE = Path("/etc/firewalld/services/elasticluster.xml")
@@ -109,64 +115,76 @@ def write_file(path: Path, text: str) -> bool:
     return True
 
 
-def apply_rules(module: AnsibleModule, state: dict[str, Any]) -> bool:
+def run_command(*command: str, stdin: str = "", check: bool = False) -> subprocess.CompletedProcess[str]:
+    env = {**os.environ, "LC_ALL": "C"}
+    return subprocess.run(command, input=stdin, env=env, capture_output=True, errors="replace", check=check)
+
+
+def find_program(name: str) -> str | None:
+    return shutil.which(name, path=f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin")
+
+
+def find_nft() -> str:
+    if not (nft := find_program("nft")):
+        raise FileNotFoundError("the program nft is missing: install the package nftables")
+    return nft
+
+
+def apply_rules(state: dict[str, Any]) -> bool:
     """Load the rules and enable them at boot; return whether anything changed."""
-    nft = module.get_bin_path("nft", required=True)
+    nft = find_nft()
     show = [nft, "--stateless", "list", "table", "inet", "elasticluster"]
-    before = module.run_command(show)
+    before = run_command(*show).stdout
     rules = format_rules(state)
-    status, _, error = module.run_command([nft, "--file", "-"], data=rules)
-    if status:
-        module.fail_json(
-            msg="could not load the firewall rules: use a kernel with nftables, or set "
-            "global_var_common_firewall=no to rely on the cloud's firewall alone",
-            stderr=error,
+    if (loaded := run_command(nft, "--file", "-", stdin=rules)).returncode:
+        raise OSError(
+            "could not load the firewall rules: use a kernel with nftables, or set "
+            "global_var_common_firewall=no to rely on the cloud's firewall alone. "
+            f"nft said: {loaded.stderr.strip()}"
         )
-    changed = write_file(RULES, rules) or module.run_command(show) != before
+    changed = write_file(RULES, rules) or run_command(*show).stdout != before
     new_unit = write_file(UNIT, UNIT_TEXT.format(nft=nft, rules=RULES))
     new_unit |= write_file(DROP_IN, DROP_IN_TEXT.format(nft=nft, rules=RULES))
-    checks = (["systemctl", verb, UNIT.name] for verb in ("is-enabled", "is-active"))
-    if new_unit or any(module.run_command(check)[0] for check in checks):
-        module.run_command(["systemctl", "enable", "--now", UNIT.name], check_rc=True)
+    checks = (run_command("systemctl", verb, UNIT.name) for verb in ("is-enabled", "is-active"))
+    if new_unit or any(check.returncode for check in checks):
+        run_command("systemctl", "enable", "--now", UNIT.name, check=True)
         changed = True
     return write_file(STATE, json.dumps(state, sort_keys=True)) or changed
 
 
-def delete_rules(module: AnsibleModule) -> bool:
+def delete_rules() -> bool:
     """Delete the rules; return whether there were any."""
     if not RULES.exists():
         return False
     DROP_IN.unlink(missing_ok=True)
-    module.run_command(["systemctl", "disable", "--now", UNIT.name], check_rc=UNIT.exists())
-    nft = module.get_bin_path("nft", required=True)
-    module.run_command([nft, "--file", "-"], data=DELETE_TABLE, check_rc=True)
+    run_command("systemctl", "disable", "--now", UNIT.name, check=UNIT.exists())
+    run_command(find_nft(), "--file", "-", stdin=DELETE_TABLE, check=True)
     for path in (STATE, UNIT, RULES):
         path.unlink(missing_ok=True)
     return True
 
 
-def open_in_firewalld(module: AnsibleModule, entries: list[str]) -> bool:
+def open_in_firewalld(entries: list[str]) -> bool:
     """Open exactly these ports in firewalld's default zone, as one service; return whether that changed."""
-    if not (entries or SERVICE.exists()) or module.run_command(["systemctl", "is-active", "firewalld"])[0]:
+    if not (entries or SERVICE.exists()) or run_command("systemctl", "is-active", "firewalld").returncode:
         return False
     ports = "".join('<port port="{}" protocol="{}"/>'.format(*entry.split("/")) for entry in entries)
     text = f"<service><short>ElastiCluster</short>{ports}</service>\n"
-    is_enabled = not module.run_command(["firewall-cmd", f"--query-service={SERVICE.stem}"])[0]
+    is_enabled = not run_command("firewall-cmd", f"--query-service={SERVICE.stem}").returncode
     if not write_file(SERVICE, text) and is_enabled:
         return False
     for arguments in (["--reload"], ["--permanent", f"--add-service={SERVICE.stem}"], ["--reload"]):
-        module.run_command(["firewall-cmd", *arguments], check_rc=True)
+        run_command("firewall-cmd", *arguments, check=True)
     return True
 
 
-def open_in_ufw(module: AnsibleModule, entries: list[str]) -> bool:
+def open_in_ufw(entries: list[str]) -> bool:
     """Open exactly these ports in ufw, as one application profile; return whether that changed."""
-    ufw = module.get_bin_path("ufw") if entries or PROFILE.exists() else None
-    status = module.run_command([ufw, "status"], environ_update={"LC_ALL": "C"})[1] if ufw else ""
-    if not status.startswith("Status: active"):
+    ufw = find_program("ufw") if entries or PROFILE.exists() else None
+    if not ufw or not (status := run_command(ufw, "status").stdout).startswith("Status: active"):
         return False
     if not entries:
-        module.run_command([ufw, "delete", "allow", PROFILE.name], check_rc=True)
+        run_command(ufw, "delete", "allow", PROFILE.name, check=True)
         PROFILE.unlink()
         return True
     ports = "|".join(entry.replace("-", ":") for entry in entries)
@@ -175,38 +193,39 @@ def open_in_ufw(module: AnsibleModule, entries: list[str]) -> bool:
     if not write_file(PROFILE, text) and is_allowed:
         return False
     for arguments in (["app", "update", PROFILE.name], ["allow", PROFILE.name], ["reload"]):
-        module.run_command([ufw, *arguments], check_rc=True)
+        run_command(ufw, *arguments, check=True)
     return True
 
 
-def main() -> None:
+def add_subnets(subnets: list[str]) -> bool:
+    if not STATE.exists():
+        return False
+    state = json.loads(STATE.read_text())
+    return apply_rules({**state, "subnets": sorted({*state["subnets"], *subnets})})
+
+
+def apply(params: dict[str, Any]) -> bool:
+    if params["state"] == "extended":
+        return add_subnets(params["subnets"])
+    changed = open_in_firewalld(params["open"]) | open_in_ufw(params["open"])
+    if params["state"] == "absent" or not params["ports"]:
+        return delete_rules() or changed
+    lists = ["ports", "subnets", "trusted", *filter(params.get, ("open", "sources", "shared"))]
+    state = {name: sorted({*params[name]}) for name in lists}
+    return apply_rules({**state, "ssh_port": params["ssh_port"]}) or changed
+
+
+def run_module(params: dict[str, Any]) -> dict[str, Any]:
+    if params["_ansible_check_mode"]:
+        return {"skipped": True, "msg": "check mode is not supported"}
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
-    lists, optional = ("ports", "subnets", "trusted"), ("open", "sources", "shared")
-    module = AnsibleModule(
-        {
-            "state": {"choices": ["present", "absent", "extended"], "default": "present"},
-            "ssh_port": {"type": "int", "default": 22},
-            **{name: {"type": "list", "elements": "str", "default": []} for name in lists + optional},
-        }
-    )
-    is_extension = module.params["state"] == "extended"
-    entries = module.params["open"]
-    changed = not is_extension and (open_in_firewalld(module, entries) | open_in_ufw(module, entries))
-    if module.params["state"] == "absent" or not (is_extension or module.params["ports"]):
-        module.exit_json(changed=delete_rules(module) or changed)
-    state: dict[str, Any] = {name: sorted({*module.params[name]}) for name in lists}
-    state.update({name: sorted({*module.params[name]}) for name in optional if module.params[name]})
-    state["ssh_port"] = module.params["ssh_port"]
-    if is_extension:
-        if not STATE.exists():
-            module.exit_json(changed=False)
-        state = json.loads(STATE.read_text())
-        state["subnets"] = sorted({*state["subnets"], *module.params["subnets"]})
     try:
-        module.exit_json(changed=apply_rules(module, state) or changed)
+        return {"changed": apply(params)}
+    except subprocess.CalledProcessError as error:
+        return {"failed": True, "msg": f"{' '.join(error.cmd)}: {error.stderr.strip() or error}"}
     except (OSError, ValueError) as error:
-        module.fail_json(msg=str(error))
+        return {"failed": True, "msg": str(error)}
 
 
 if __name__ == "__main__":
-    main()
+    print(json.dumps(run_module(json.loads(_PARAMS))))

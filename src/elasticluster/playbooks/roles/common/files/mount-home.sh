@@ -1,11 +1,13 @@
 #!/bin/sh
 # Enables home.mount and waits until it is mounted. Prints "changed" if it was not.
-# Argument: yes if the unit file has just changed. A pending mount then uses the old server and is restarted.
+# Argument: the directory on the server. A pending mount of another one is restarted.
 set -eu
 systemctl is-enabled --quiet home.mount && systemctl is-active --quiet home.mount || echo changed
-systemctl enable --quiet home.mount # this also reloads the unit file
 verb=start
-if [ "$1" = yes ] && [ "$(systemctl is-active home.mount)" = activating ]; then verb=restart; fi
+if [ "$(systemctl is-active home.mount)" = activating ] && [ "$(systemctl show --property=What --value home.mount)" != "$1" ]; then
+  verb=restart
+fi
+systemctl enable --quiet home.mount # this also reloads the unit file
 began=$(date +%s)
 if ! systemctl "$verb" home.mount; then
   journalctl --unit=home.mount --since="@$began" --output=cat --no-pager >&2

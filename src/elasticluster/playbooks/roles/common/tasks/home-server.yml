@@ -3,12 +3,6 @@
   ansible.builtin.set_fact:
     common_exports_home: true
 
-- name: Export the home directories
-  elasticluster_files:
-    files:
-      - path: /etc/exports.d/elasticluster.exports
-        content: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
-
 - name: Create the mount points in exported directories # NFS denies this to root on the other nodes
   elasticluster_script:
     cmd: umask 022; for point; do [ -d "$point" ] || { mkdir -p "$point" && echo changed; } || exit; done
@@ -21,11 +15,20 @@
   register: common_created
   changed_when: "'changed' in common_created.stdout_lines"
 
-- name: Start the NFS server
-  elasticluster_service:
-    name: nfs-server
+- name: Serve the home directories
+  elasticluster_steps:
+    steps:
+      - name: Export the home directories
+        elasticluster_files:
+          files:
+            - path: /etc/exports.d/elasticluster.exports
+              content: "{{ lookup('ansible.builtin.template', 'home.exports.j2') }}"
 
-- name: Reload NFS exports
-  elasticluster_script:
-    cmd: exportfs -ra
-  changed_when: false
+      - name: Start the NFS server
+        elasticluster_service:
+          name: nfs-server
+
+      - name: Reload NFS exports
+        elasticluster_script:
+          cmd: exportfs -ra
+        changed_when: false

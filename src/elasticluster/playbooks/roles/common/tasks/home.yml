@@ -37,20 +37,20 @@
   register: common_selinux
   changed_when: common_selinux.stdout == "changed"
 
-- name: Install the home.mount unit
-  elasticluster_files:
-    files:
-      - path: /etc/systemd/system/home.mount
-        content: "{{ lookup('ansible.builtin.template', 'home.mount.j2') }}"
-  register: common_home_unit
-  when: common_mounts_home
+- name: Mount the home directories
+  elasticluster_steps:
+    steps:
+      - name: Install the home.mount unit
+        elasticluster_files:
+          files:
+            - path: /etc/systemd/system/home.mount
+              content: "{{ lookup('ansible.builtin.template', 'home.mount.j2') }}"
 
-- name: Mount the home directories # systemd_service would not wait for an attempt in progress, as after a boot
-  elasticluster_script:
-    name: mount-home.sh
-    args: ["{{ 'yes' if common_home_unit is changed else 'no' }}"]
-  register: common_home_mount
-  changed_when: "'changed' in common_home_mount.stdout_lines"
+      - name: Start home.mount # systemd_service would not wait for an attempt in progress, as after a boot
+        elasticluster_script:
+          name: mount-home.sh
+          args: ["{{ common_home_address }}:/home"]
+        changed_when: "'changed' in result.stdout_lines"
   when: common_mounts_home
 
 - name: Mount shared volumes over NFS
