@@ -45,16 +45,27 @@ class Tree:
         return _digest(repr(sorted(self.tests.items())).encode())
 
 
-def _list_files(root: Path) -> Iterator[Path]:
-    def keep(name: str) -> bool:
-        return not any(fnmatchcase(name, pattern) for pattern in _GENERATED)
+def digest_source(root: Path) -> str:
+    """Return one digest for the code in ``src``, which is what a release's result must describe."""
+    paths = {path.relative_to(root).as_posix(): path for path in _walk(root / "src")}
+    files = [(name, _digest_file(path)) for name, path in sorted(paths.items()) if not is_document(name)]
+    return _digest(repr(files).encode())
 
+
+def _list_files(root: Path) -> Iterator[Path]:
     for pattern in _FILES:
         yield from root.glob(pattern)
     for top in _DIRECTORIES:
-        for directory, names, files in os.walk(root / top):
-            names[:] = filter(keep, names)
-            yield from filter(Path.is_file, (Path(directory, name) for name in files if keep(name)))
+        yield from _walk(root / top)
+
+
+def _walk(top: Path) -> Iterator[Path]:
+    def keep(name: str) -> bool:
+        return not any(fnmatchcase(name, pattern) for pattern in _GENERATED)
+
+    for directory, names, files in os.walk(top):
+        names[:] = filter(keep, names)
+        yield from filter(Path.is_file, (Path(directory, name) for name in files if keep(name)))
 
 
 def _digest_file(path: Path) -> str:
