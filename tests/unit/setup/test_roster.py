@@ -231,6 +231,7 @@ def test_rows_that_canvas_adds_get_no_warning():
 @pytest.mark.parametrize("status", ["Dropped", "WITHDRAWN", "Wait List", "waitlisted", "Not enrolled"])
 def test_student_who_is_not_enrolled_gets_an_account_and_a_warning(status):
     rows = ["Ada,Drop,ada@example.org,Enrolled", f"Alan,Turing,alan@example.org,{status}"]
+    rows.append(f"Ada,Drop,ada@example.org,{status}")  # her former section
     roster = parse_roster("\n".join(["First name,Last name,Email,Status", *rows]))
     ((line, warning),) = roster.warnings
     assert (len(roster.people), line) == (2, 3)

@@ -103,6 +103,8 @@ def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
         roster.warnings.extend(_check_first_row(pairs))
     if layout or all(row.cells[1:] for row, _ in pairs):  # a plain list may mix names and addresses
         pairs = [*_check_identifiers(pairs, layout, roster)]
+    if layout:
+        roster.warnings.extend(_check_enrollment(pairs, layout))
     return _finish(pairs, roster, "one name or e-mail address per line")
 
 
@@ -172,10 +174,6 @@ def _read_columns(rows: Sequence[Row], layout: Layout, roster: Roster) -> Iterat
             advice = "make sure that the columns below it are the same"
             roster.skip_in_doubt(row, person, "it is another header", advice)
         else:
-            if status := next(filter(_NOT_ENROLLED_RE.fullmatch, layout.list_other_data(row)), ""):
-                name = quote(person.name or person.user)
-                text = f"{name} gets an account, although the row says {quote(status)}"
-                roster.warnings.append((row.line, f"{text}; to prevent that, delete the row"))
             yield row, person
 
 
@@ -211,6 +209,21 @@ def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> 
                     (row.line, f"{text}; add one, or delete the row if it is not a person")
                 )
         yield row, person
+
+
+def _check_enrollment(pairs: _Pairs, layout: Layout) -> Iterator[tuple[int, str]]:
+    """Yield a warning for each row of a student who has left. One who has changed sections has two rows."""
+    statuses = {
+        row.line: [*filter(_NOT_ENROLLED_RE.fullmatch, layout.list_other_data(row))] for row, _ in pairs
+    }
+    enrolled = {person for row, person in pairs if not statuses[row.line]}
+    for row, person in pairs:
+        if person not in enrolled:
+            name, status = quote(person.name or person.user), quote(statuses[row.line][0])
+            yield (
+                row.line,
+                f"{name} gets an account, although the row says {status}; to prevent that, delete it",
+            )
 
 
 def _read_cells(row: Row, header: Row | None) -> Person:
