@@ -21,16 +21,21 @@ else
   echo "$PRETTY_NAME has neither apt nor dnf: use a Debian, Ubuntu or Enterprise Linux image" >&2
   exit 1
 fi
-# cloud-init and Google's startup script may still be installing packages, or about to reboot. Errors only cause a
-# warning. The cloud-init command is slow to start, so it runs only if there is no record of success.
+wait_for_unit() { # NAME
+  timeout 600 sh -c "while systemctl list-jobs 2>/dev/null | grep -q $1; do sleep 1; done"
+}
+
+# cloud-init may still be installing packages or about to reboot. Its errors only cause a warning.
+# Its command is slow to start, so it runs only if there is no record of success.
 warning=
-if ! timeout 600 sh -c 'while systemctl list-jobs 2>/dev/null | grep -qE "cloud-final|google-startup-scripts"; do sleep 1; done'; then
-  warning="cloud-init or the startup script is still running after 10 minutes"
-elif command -v cloud-init >/dev/null && ! grep -qsF '"errors": []' /run/cloud-init/result.json &&
-  ! timeout 600 cloud-init status --wait >&2; then
+if command -v cloud-init >/dev/null && wait_for_unit cloud-final &&
+  ! grep -qsF '"errors": []' /run/cloud-init/result.json && ! timeout 600 cloud-init status --wait >&2; then
   warning=$(cloud-init status --long 2>&1 | tr -d '\\"' | tr -s '[:cntrl:] ' ' ')
   case $warning in *"status: error"*) warning="cloud-init failed: $warning" ;; *) warning= ;; esac
 fi
+# Google's startup script runs outside cloud-init.
+wait_for_unit google-startup-scripts ||
+  warning="${warning:+$warning; }the startup script is still running after 10 minutes"
 
 changed=false
 if [ "$(cat /proc/sys/kernel/hostname)" != "$name" ]; then
