@@ -138,7 +138,8 @@ def stand_by(settings: Settings, cluster: ClusterRecord) -> Iterator[None]:
 
 def _list_roles_to_preload(settings: Settings) -> list[str]:
     """Return none for a custom setup, because loading a role early changes the precedence of its plugins."""
-    if settings.own_playbooks or not all(system.is_bundled for system in settings.systems):
+    playbooks = [*settings.own_playbooks, *split(settings.extra_args)[1]]
+    if playbooks or not all(system.is_bundled for system in settings.systems):
         return []
     return [str(folder) for folder in (ROLES / "common", *(system.folder for system in settings.systems))]
 

@@ -48,7 +48,7 @@ _LOADS_FILE_RE = re.compile(r"\{%.?\s*(extends|from|import|include)\b")  # depen
 _HAS_UNIFIED_RESULTS = hasattr(TaskContext, "create")  # ansible-core 2.21 and later
 _POLL_SECONDS = 0.05
 _UNSET = object()
-_PRECOMPILE_AT = 3  # forks of one task; with fewer hosts, this would only delay the last one
+_PRECOMPILE_AT = 3  # forks of one task; with fewer hosts, precompiling costs more than it saves
 
 
 def _memoize(compile_source: Callable[..., Any]) -> Callable[..., Any]:
