@@ -6,7 +6,7 @@ import tomllib
 
 import pytest
 from tests.harness.levels import SLURM_VERSIONS, STATIC_CHECKS, list_groups
-from tests.harness.tree import RESULT, digest_source
+from tests.harness.tree import RESULT, Tree
 from tests.support.docs.blocks import ROOT
 
 pytestmark = pytest.mark.integration
@@ -22,6 +22,7 @@ def list_gaps(result, source):
         *(["src has changed"] if result.get("source") != source else []),
         *(f"group {name}" for name in sorted({STATIC_CHECKS, *list_groups("full")} - groups.keys())),
         *(f"Slurm {name}" for name in sorted(SLURM) if not any(f"[{name}" in test for test in passed)),
+        *(f"skipped {test}" for group in groups.values() for test in group["skipped"]),
     ]
 
 
@@ -31,17 +32,18 @@ def test_changelog_is_unreleased_or_every_group_has_passed_on_this_source():
         return
     version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
     assert re.fullmatch(rf"{re.escape(version)} \(\d{{4}}-\d\d-\d\d\)", heading)
-    gaps = list_gaps(json.loads((ROOT / RESULT).read_text()), digest_source(ROOT))
+    gaps = list_gaps(json.loads((ROOT / RESULT).read_text()), Tree.read(ROOT, only=()).source)
     assert not gaps, "Run `scripts/test --full`, or begin the changelog with an unreleased version."
 
 
 def test_result_with_a_gap_does_not_vouch_for_a_release():
     tests = [f"test_scaling[{version}]" for version in sorted(SLURM)]
-    group = {"outcome": "passed", "passed": tests}
+    group = {"outcome": "passed", "passed": tests, "skipped": {}}
     groups = dict.fromkeys([STATIC_CHECKS, *list_groups("full")], group)
     assert list_gaps({"source": "tested", "groups": groups}, "tested") == []
 
     groups["openpbs"] = group | {"outcome": "skipped"}
     groups[SLURM_VERSIONS] = group | {"passed": tests[1:]}
-    gaps = ["src has changed", "group openpbs", "Slurm 21.08"]
+    groups["vm"] = group | {"skipped": {"test_orangefs": "needs a package"}}
+    gaps = ["src has changed", "group openpbs", "Slurm 21.08", "skipped test_orangefs"]
     assert list_gaps({"source": "tested", "groups": groups}, "edited") == gaps

@@ -9,11 +9,10 @@ import subprocess
 import time
 from collections import Counter
 from collections.abc import Sequence
-from pathlib import Path
 
 from tests.harness.attempts import FAILED, OUTCOMES, PASSED, SKIPPED, Group, get_file
 from tests.harness.levels import SLURM_VERSIONS
-from tests.harness.tree import Tree, digest_source
+from tests.harness.tree import Tree
 from tests.harness.versions import describe_slurm_versions
 
 
@@ -55,7 +54,7 @@ def format_result(groups: Sequence[Group], tree: Tree) -> str:
     result = {
         "date": time.strftime("%Y-%m-%d"),
         "commit": _describe_commit(),
-        "source": digest_source(Path()),
+        "source": tree.source,
         "code": tree.code,
         "tests": tree.digest_tests(),
         "python": platform.python_version(),

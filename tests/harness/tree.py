@@ -24,11 +24,16 @@ def is_document(path: str) -> bool:
 
 @dataclass(frozen=True)
 class Tree:
-    """One digest for each document and test file, by its path from the root, and one for all other code."""
+    """One digest for each document and test file, by its path from the root, and one for all other code.
+
+    Attributes:
+        source: the digest of the part of the code that is released.
+    """
 
     code: str
     documents: Mapping[str, str]
     tests: Mapping[str, str]
+    source: str
 
     @classmethod
     def read(cls, root: Path, only: Collection[str] | None = None) -> Tree:
@@ -39,33 +44,24 @@ class Tree:
         files = {name: _digest_file(path) for name, path in paths.items() if name not in unread}
         documents = {name: files.pop(name) for name in sorted(files) if is_document(name)}
         tests = {name: files.pop(name) for name in sorted(files) if fnmatchcase(name, _TEST_FILES)}
-        return cls(_digest(repr(sorted(files.items())).encode()), documents, tests)
+        code = sorted(files.items())
+        source = [(name, digest) for name, digest in code if name.startswith(("src/", "pyproject.toml"))]
+        return cls(_digest(repr(code).encode()), documents, tests, _digest(repr(source).encode()))
 
     def digest_tests(self) -> str:
         return _digest(repr(sorted(self.tests.items())).encode())
 
 
-def digest_source(root: Path) -> str:
-    """Return one digest for the code in ``src``, which is what a release's result must describe."""
-    paths = {path.relative_to(root).as_posix(): path for path in _walk(root / "src")}
-    files = [(name, _digest_file(path)) for name, path in sorted(paths.items()) if not is_document(name)]
-    return _digest(repr(files).encode())
-
-
 def _list_files(root: Path) -> Iterator[Path]:
-    for pattern in _FILES:
-        yield from root.glob(pattern)
-    for top in _DIRECTORIES:
-        yield from _walk(root / top)
-
-
-def _walk(top: Path) -> Iterator[Path]:
     def keep(name: str) -> bool:
         return not any(fnmatchcase(name, pattern) for pattern in _GENERATED)
 
-    for directory, names, files in os.walk(top):
-        names[:] = filter(keep, names)
-        yield from filter(Path.is_file, (Path(directory, name) for name in files if keep(name)))
+    for pattern in _FILES:
+        yield from root.glob(pattern)
+    for top in _DIRECTORIES:
+        for directory, names, files in os.walk(root / top):
+            names[:] = filter(keep, names)
+            yield from filter(Path.is_file, (Path(directory, name) for name in files if keep(name)))
 
 
 def _digest_file(path: Path) -> str:
