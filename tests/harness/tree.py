@@ -33,7 +33,7 @@ class Tree:
     code: str
     documents: Mapping[str, str]
     tests: Mapping[str, str]
-    source: str
+    source: str = ""  # attempts from before 2.2.0 lack it
 
     @classmethod
     def read(cls, root: Path, only: Collection[str] | None = None) -> Tree:
