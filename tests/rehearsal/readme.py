@@ -56,7 +56,7 @@ class ReadmeRehearsal(Rehearsal):
         (frontend,) = self.cloud.machines()
         (image,) = self.list_images()["images"]
         self.note(frontend=frontend["instance_id"], address=frontend["public_ip"], image=image)
-        self.note(charges=len(self.cloud.list_charges()))
+        self.note(charges=len(self.cloud.list_charges()), controller_starts=self._count_controller_starts())
 
     def submit(self) -> None:
         self._wait_for_scheduler()
@@ -77,6 +77,8 @@ class ReadmeRehearsal(Rehearsal):
         frontend = self.cloud.machines()[0]["private_ip"]
         assert [frontend, "RunInstances", "ok"] in calls
         assert [frontend, "TerminateInstances", "ok"] in calls
+        if not self.is_continued:  # otherwise the frontend has rebooted
+            assert self._count_controller_starts() == self.progress.notes["controller_starts"]
         self.client.run("logs", CLUSTER)
         self._assert_job_output()
 
@@ -129,6 +131,9 @@ class ReadmeRehearsal(Rehearsal):
     def _assert_job_output(self) -> None:
         """The worker is gone, so the file can only have reached the frontend through NFS."""
         assert self._ssh(f"cat slurm-{self.progress.notes['job']}.out") == "compute001\n"
+
+    def _count_controller_starts(self) -> int:
+        return int(self._ssh("sudo grep -c 'started on cluster' /var/log/slurm/slurmctld.log"))
 
     def _ssh(self, command: str, expect: int | None = 0) -> str:
         return self.client.run("ssh", CLUSTER, "--", command, expect=expect)

@@ -99,8 +99,12 @@ def test_htcondor_submit_limits_allow_for_workers_not_yet_launched(files: dict[s
     }
 
 
-def build_render_task(path, members, version=(24, 11), **variables):
-    """Return a task that renders slurm.conf for virtual machines, with these members of an elastic kind."""
+def build_render_task(path, members, version=(24, 11), *, is_saved=True, **variables):
+    """Return a task that renders slurm.conf for virtual machines, with these members of an elastic kind.
+
+    Args:
+        is_saved: whether the controller has saved the kind's hardware, or has just got it from the builder.
+    """
     hardware = {"Boards": 1, "SocketsPerBoard": 1, "CoresPerSocket": 2, "RealMemory": 2000}
     found = {"hardware": hardware, "gpus": []}
     kind = {"kind": "compute", "groups": ["slurm_worker"], "vars": {}}
@@ -109,6 +113,9 @@ def build_render_task(path, members, version=(24, 11), **variables):
     for number, node in enumerate(description["nodes"].values()):
         node["private_ip"] = f"10.0.0.{number}"
     saved = {"limits": "cgroup", "kinds": {"compute": found | {"spec": {"kind": "compute"}}}}
+    saved = json.loads(json.dumps(saved, sort_keys=True))  # like to_nice_json
+    if not is_saved:
+        saved["kinds"], kind["measured"] = {}, {"slurm": found}
     (derive,) = [task for task in tasks() if "slurm_rules" in task.get("ansible.builtin.set_fact", ())]
     variables |= derive["vars"] | derive["ansible.builtin.set_fact"]
     variables |= {"elasticluster": description, "slurm_workers": members, "slurm_saved": saved}
@@ -121,15 +128,16 @@ def build_render_task(path, members, version=(24, 11), **variables):
 @pytest.mark.parametrize(("version", "caches_addresses"), [((21, 8), True), ((23, 11), False)])
 def test_adding_a_worker_changes_only_its_state_in_slurm_conf(tmp_path, version, caches_addresses):
     cases = {
+        "built": {"members": [], "version": version, "is_saved": False},
         "empty": {"members": [], "version": version},
         "joined": {"members": ["compute001"], "version": version},
         "foreign-dns": {"members": ["compute001"], "common_resolver": "provider"},
     }
     result = play(tmp_path, *(build_render_task(tmp_path / name, **case) for name, case in cases.items()))
     assert result.returncode == 0, result.stdout + result.stderr
-    empty, joined, foreign_dns = ((tmp_path / name).read_text() for name in cases)
+    built, empty, joined, foreign_dns = ((tmp_path / name).read_text() for name in cases)
     assert joined.count("State=UNKNOWN") == 1
-    assert joined.replace("State=UNKNOWN", "State=FUTURE") == empty
+    assert joined.replace("State=UNKNOWN", "State=FUTURE") == empty == built
     assert ("\nCommunicationParameters=NoAddrCache\n" in joined) == caches_addresses
     assert "NodeName=compute001 NodeAddr=10.0.0.1 " in foreign_dns
 

@@ -69,7 +69,7 @@ def test_worker_size_comes_from_detected_hardware() -> None:
     found = worker({}, SIZE, hardware=HARDWARE)
     line = FILTERS["slurm_line"](found["options"])
     assert line == (
-        "NodeName=a007 Boards=1 SocketsPerBoard=1 CoresPerSocket=4 ThreadsPerCore=2 RealMemory=63360 "
+        "NodeName=a007 Boards=1 CoresPerSocket=4 RealMemory=63360 SocketsPerBoard=1 ThreadsPerCore=2 "
         "MemSpecLimit=512 Feature=big State=UNKNOWN"
     )
     assert (found["measured"], found["share"]) == (True, 7856)
