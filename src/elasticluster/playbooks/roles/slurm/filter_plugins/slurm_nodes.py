@@ -308,7 +308,8 @@ def _size_from_hardware(hardware: Mapping[str, int]) -> tuple[Options, int]:
     cpus = 1
     for name, number in hardware.items():
         cpus *= number if name != "RealMemory" else 1
-    return {**hardware, "RealMemory": memory, "MemSpecLimit": reserve}, (memory - reserve) // cpus
+    options = dict(sorted(hardware.items()))  # as when they are saved: another order would restart slurmctld
+    return {**options, "RealMemory": memory, "MemSpecLimit": reserve}, (memory - reserve) // cpus
 
 
 def _size_from_settings(name: str, variables: Options, provider_info: Options) -> tuple[Options, int]:
