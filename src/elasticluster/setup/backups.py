@@ -19,7 +19,7 @@ ROLE = "elasticluster_backup"
 def list_backup_systems(cluster: ClusterRecord) -> list[dict[str, Json]]:
     """Return the role's entry for ``elasticluster.systems``, if the cluster needs it."""
     unused: dict[str, Json] = {"answers": "", "status": "", "unauthenticated_ports": []}
-    entry = {"name": ROLE, "groups": [ROLE], "verbs": ["main"], **unused}
+    entry = {"name": ROLE, "groups": [ROLE], "verbs": ["main", "check"], **unused}
     return [entry] if cluster.backup and not cluster.bake else []
 
 

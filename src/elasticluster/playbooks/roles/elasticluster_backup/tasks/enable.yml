@@ -19,9 +19,15 @@
       - path: "{{ elasticluster_backup_units }}-check.timer"
         content: "{{ lookup('ansible.builtin.file', 'check.timer') }}\n"
 
+# A new scheduler must wait for the job IDs in the backups. Otherwise check.yml reports a failure, so that the node's
+# services are set up first: after `resume`, they need the new addresses.
 - name: Prepare the bucket for backups
   elasticluster_script:
-    cmd: '"$1" install && systemctl enable --quiet --now elasticluster-backup-check.timer' # enabling also reloads the units
+    cmd: |
+      for file in /etc/elasticluster/backup/settings.json /var/lib/elasticluster-job-ids-*; do
+        [ ! -e "$file" ] || echo established
+      done
+      "$1" install && systemctl enable --quiet --now elasticluster-backup-check.timer # enabling also reloads the units
     args: ["{{ elasticluster_backup_program }}"]
     stdin: "{{ elasticluster_backup_request.settings | combine(elasticluster_backup_options) | to_json }}"
   vars:
@@ -31,3 +37,4 @@
            else false if elasticluster.has_custom_setup else none }}
   register: elasticluster_backup_installed
   changed_when: "'changed' in elasticluster_backup_installed.stdout_lines"
+  failed_when: elasticluster_backup_installed.rc != 0 and 'established' not in elasticluster_backup_installed.stdout_lines
