@@ -131,7 +131,7 @@ def test_every_package_comes_from_the_mirror_through_the_proxy(bare: Any, packag
 def test_starting_a_cluster_warns_only_about_the_unused_variable(bare: Any) -> None:
     """The upgrade also asks for a reboot if the archive has a newer library than the cached image."""
     (warning,) = re.findall(r"^WARNING: (?!To finish the update).*", bare.started.stderr, re.MULTILINE)
-    assert "'multiuser_cluster'" in warning
+    assert "global_var_multiuser_cluster: has no effect" in warning
 
 
 def test_password_login_is_disabled(bare: Any) -> None:
