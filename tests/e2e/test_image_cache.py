@@ -142,9 +142,7 @@ def test_gc_keeps_cached_images_in_use(cached):
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL], ids=["Ctrl-C", "kill"])
-def test_interrupted_image_build_leaves_no_resources_once_the_listed_clusters_are_stopped(
-    new_user, residue, number
-):
+def test_interrupted_image_build_leaves_no_resources_once_the_cluster_is_stopped(new_user, residue, number):
     user = new_user("interrupted")
     enable_cache(user)
     with user.begin("start", "slurm", stderr=subprocess.PIPE, stdout=subprocess.DEVNULL) as start:
@@ -153,8 +151,8 @@ def test_interrupted_image_build_leaves_no_resources_once_the_listed_clusters_ar
         start.send_signal(number)
         start.communicate()
     names = {cluster["name"] for cluster in json.loads(user.ok("list", "--json"))}
-    for name in names:
-        user.ok("stop", "--yes", name)
+    user.ok("stop", "--yes", "slurm")
+    assert json.loads(user.ok("list", "--json")) == []
     assert names == ({"slurm", "cache-slurm"} if number == signal.SIGKILL else {"slurm"})
     assert [residue(uuid) for uuid in uuids] == [[], []]
     assert list_images(user) == []
