@@ -108,7 +108,7 @@ def test_single_cpu_jobs_share_a_node(bare: Any) -> None:
 
 def test_rerunning_an_interrupted_setup_restarts_the_controller_only_once(bare: Any) -> None:
     bare.ssh("touch /etc/slurm/slurm.conf", "bare")  # written, and nothing restarted yet
-    assert changed(bare) == [0, 0, 2]  # the controller restarted, the workers told
+    assert changed(bare) == [0, 0, 1]  # one task restarts the controller and tells the workers
     assert changed(bare) == [0, 0, 0]
 
 
