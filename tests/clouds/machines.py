@@ -305,7 +305,8 @@ class Machines:
                 tags=self._shared,
                 key=KeyPair(name="", public_path=str(Path(key.name)), private_path=""),
             )
-            return node.pack_first_boot_files(self._name(wanted.instance_id), wanted.instance_id, request)
+            files = node.build_first_boot_files(self._name(wanted.instance_id), wanted.instance_id, request)
+            return archive(files)
 
 
 def console(instance_id: str, host_keys: Sequence[str]) -> str:

@@ -6,13 +6,16 @@ import io
 import shlex
 import tarfile
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeAlias
 
 from elasticluster.providers.common.connection import Action
 from elasticluster.providers.docker.client import Engine
 
 if TYPE_CHECKING:
     from docker import APIClient
+
+Files: TypeAlias = dict[str, tuple[str, int]]
+"""Each file's content and mode, by path. A trailing slash marks a directory."""
 
 
 def os_release(engine: Engine, image: str) -> Mapping[str, str]:
@@ -33,8 +36,8 @@ def os_release(engine: Engine, image: str) -> Mapping[str, str]:
     return {name: value for name, equals, value in fields if equals}
 
 
-def archive(files: Mapping[str, tuple[str, int]]) -> bytes:
-    """Build a tar archive from ``{path: (content, mode)}``. A trailing slash marks a directory."""
+def archive(files: Files) -> bytes:
+    """Build a tar archive."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w") as tar:
         for path, (text, mode) in files.items():

@@ -12,7 +12,7 @@ from elasticluster.exceptions import KeypairError
 from elasticluster.model import InstanceRequest, Tags
 from elasticluster.naming import object_name
 from elasticluster.providers.common.tags import to_strings
-from elasticluster.providers.docker.files import archive
+from elasticluster.providers.docker.files import Files
 from elasticluster.providers.docker.flavors import Flavor
 from elasticluster.providers.docker.labels import SSH_PORT
 
@@ -120,8 +120,8 @@ def _host_config(api: APIClient, flavor: Flavor, shared: Tags, mounts: Mapping[s
     )
 
 
-def pack_first_boot_files(instance_id: str, name: str, request: InstanceRequest) -> bytes:
-    """Return a tar archive of the input files for ``first-boot.sh``, to be extracted at ``/``."""
+def build_first_boot_files(instance_id: str, name: str, request: InstanceRequest) -> Files:
+    """Return the input files for ``first-boot.sh``, relative to ``/``."""
     public = Path(request.key.public_path).expanduser()
     try:
         key = public.read_text(encoding="utf-8").strip() + "\n"
@@ -133,14 +133,14 @@ def pack_first_boot_files(instance_id: str, name: str, request: InstanceRequest)
     script = request.spec.image_userdata
     if script.strip():
         files["userdata"] = (script if script.startswith("#!") else f"#!/bin/sh\n{script}\n", 0o700)
-    return archive({f"{_CONF_DIR}/{name}": file for name, file in files.items()})
+    return {f"{_CONF_DIR}/{name}": file for name, file in files.items()}
 
 
-def pack_reboot_files() -> bytes:
-    """Return a tar archive of the files that let a node reboot, to be extracted at ``/``."""
+def build_reboot_files() -> Files:
+    """Return the files that let a node reboot, relative to ``/``."""
     script = Path(__file__).with_name("reboot.sh").read_text(encoding="utf-8")
     unit = "etc/systemd/system/systemd-reboot.service"
-    return archive({_REBOOT_SCRIPT: (script, 0o755), unit: (_REBOOT_UNIT, 0o644)})
+    return {_REBOOT_SCRIPT: (script, 0o755), unit: (_REBOOT_UNIT, 0o644)}
 
 
 def bridge_options(system: Path = Path("/")) -> dict[str, str]:

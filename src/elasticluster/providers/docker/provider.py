@@ -44,7 +44,7 @@ from elasticluster.providers.common.public_keys import host_keys
 from elasticluster.providers.common.tags import to_strings, to_tags
 from elasticluster.providers.docker import baked_images, checks, images, labels, node, ports
 from elasticluster.providers.docker.client import CONFLICT, Engine, call_ignoring_not_found
-from elasticluster.providers.docker.files import os_release, read_file
+from elasticluster.providers.docker.files import archive, os_release, read_file
 from elasticluster.providers.docker.flavors import Flavor, custom_flavors, parse_flavor
 from elasticluster.providers.docker.resize import ContainerLimits
 from elasticluster.providers.docker.volumes import DockerVolumes
@@ -308,8 +308,8 @@ class DockerProvider(CommonCloudProvider):
             if container.state is InstanceState.RUNNING:
                 return container
             try:
-                api.put_archive(container.id, "/", node.pack_first_boot_files(container.id, name, request))
-                api.put_archive(container.id, "/", node.pack_reboot_files())
+                files = node.build_first_boot_files(container.id, name, request) | node.build_reboot_files()
+                api.put_archive(container.id, "/", archive(files))  # each call starts a slow helper process
                 api.start(container.id)
             except BaseException:
                 call_ignoring_not_found(api.remove_container, container.id, v=True, force=True)
@@ -333,7 +333,7 @@ class DockerProvider(CommonCloudProvider):
             if api.inspect_container(instance_id)["State"]["Paused"]:  # frozen by `docker pause`
                 api.unpause(instance_id)
             else:
-                api.put_archive(instance_id, "/", node.pack_reboot_files())  # missing before release 2.2
+                api.put_archive(instance_id, "/", archive(node.build_reboot_files()))  # missing before 2.2
                 api.start(instance_id)
 
     def _to_machine(self, summary: Mapping[str, Any]) -> Machine:

@@ -11,7 +11,8 @@ from tests.clouds.assertions import assert_mentions
 
 from elasticluster.exceptions import KeypairError
 from elasticluster.model import InstanceRequest, KeyPair, NodeSpec, Tags
-from elasticluster.providers.docker.node import pack_first_boot_files
+from elasticluster.providers.docker.files import Files, archive
+from elasticluster.providers.docker.node import build_first_boot_files
 
 TAGS = Tags(uuid="1a2b3c4d-5e6f", name="c", template="t", owner="me", created="2026")
 
@@ -24,11 +25,11 @@ def request(key: Path, userdata: str = "") -> InstanceRequest:
     return InstanceRequest(token=TAGS.uuid, spec=spec, names=("x001",), tags=TAGS, key=pair)
 
 
-def unpacked(archive: bytes) -> dict[str, tuple[str, int]]:
-    """Return text and mode of the files in a tar archive, by name."""
-    with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
-        files = [(member, tar.extractfile(member)) for member in tar if member.isfile()]
-        return {member.name: (file.read().decode(), member.mode) for member, file in files if file}
+def unpacked(files: Files) -> dict[str, tuple[str, int]]:
+    """Return the text and mode that each file has in a tar archive, by name."""
+    with tarfile.open(fileobj=io.BytesIO(archive(files))) as tar:
+        members = [(member, tar.extractfile(member)) for member in tar if member.isfile()]
+        return {member.name: (file.read().decode(), member.mode) for member, file in members if file}
 
 
 @pytest.fixture
@@ -39,7 +40,7 @@ def key(tmp_path: Path) -> Path:
 
 
 def test_first_boot_files_contain_user_and_key(key: Path) -> None:
-    assert unpacked(pack_first_boot_files("abc", "x001", request(key))) == {
+    assert unpacked(build_first_boot_files("abc", "x001", request(key))) == {
         "etc/elasticluster/node": ("instance=abc\nuser='o'\"'\"'brien'\nname=x001\n", 0o600),
         "etc/elasticluster/authorized_keys": ("ssh-ed25519 AAAA me\n", 0o600),
     }
@@ -49,18 +50,18 @@ def test_first_boot_files_contain_user_and_key(key: Path) -> None:
     ("given", "written"), [("id", "#!/bin/sh\nid\n"), ("#!/usr/bin/python3\n1", "#!/usr/bin/python3\n1")]
 )
 def test_first_boot_files_include_executable_user_data(key: Path, given: str, written: str) -> None:
-    files = unpacked(pack_first_boot_files("abc", "x001", request(key, given)))
+    files = unpacked(build_first_boot_files("abc", "x001", request(key, given)))
     assert files["etc/elasticluster/userdata"] == (written, 0o700)
 
 
 def test_first_boot_files_omit_blank_user_data(key: Path) -> None:
     assert "etc/elasticluster/userdata" not in unpacked(
-        pack_first_boot_files("abc", "x001", request(key, " \n"))
+        build_first_boot_files("abc", "x001", request(key, " \n"))
     )
 
 
 def test_first_boot_files_need_a_readable_public_key(tmp_path: Path) -> None:
     path = tmp_path / "none.pub"
     with pytest.raises(KeypairError) as caught:
-        pack_first_boot_files("abc", "x001", request(path))
+        build_first_boot_files("abc", "x001", request(path))
     assert_mentions(caught.value.message, path, "2")
