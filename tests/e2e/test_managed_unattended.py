@@ -170,7 +170,7 @@ def test_pause_from_another_computer_during_a_scale_up_is_not_charged(cluster, t
     cluster.ok("resume", NAME)
 
     ledger, log = cluster.record.ledger, cluster.ok("logs", NAME).rpartition("setup finished")[2]
-    assert ledger.uncharged, "the pause reached the frontend's record, so the round had ended"
+    assert "pause finished" not in log, "the pause reached the frontend's record, so the round had ended"
     assert before - PRECISION < ledger.spent - ledger.uncharged < most
     assert " resume finished" in log
     assert "was lost" not in log
