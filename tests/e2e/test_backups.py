@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 from tests.clouds.seaweed import s3_server
+from tests.support.e2e import slurm_template
 from tests.support.e2e.alerts import wait_for
 from tests.support.e2e.images import backup_image, slurm_image
 from tests.support.e2e.nodes import container
@@ -41,29 +42,6 @@ notify_url={hook}
 backup=s3:results/lab backups
 backup_endpoint={endpoint}
 backup_key_file={key}
-"""
-SLURM_CONFIGURATION = """
-[cloud/local]
-provider=docker
-
-[login/local]
-image_user=debian
-
-[setup/lab]
-frontend_groups=slurm_master
-compute_groups=slurm_worker
-global_var_common_login_tools=no
-global_var_slurm_accounting=no
-global_var_slurm_mpi=no
-
-[cluster/lab]
-cloud=local
-login=local
-setup=lab
-image_id={image}
-flavor=1cpu-2ram
-frontend_nodes=1
-compute_nodes=1
 """
 FILES = r"""
 set -e
@@ -273,16 +251,17 @@ def test_idle_cluster_is_backed_up_and_then_pauses(lab):
 def test_scheduler_runs_although_resume_fails_because_of_the_bucket(lab, new_user, engine):
     user, image = new_user("backups-slurm"), slurm_image(engine.api)
     key = lab.server.write_key(user.home / "backup.key")
-    user.configure(SLURM_CONFIGURATION.format(image=image))
+    setup = "global_var_common_login_tools=no\nglobal_var_slurm_accounting=no\nglobal_var_slurm_mpi=no"
+    slurm_template.configure(user, image, setup=setup, cluster="compute_nodes=1")
     try:
-        user.ok("start", "lab", timeout=1200)
-        user.ok("ssh", "lab", "--", "sudo systemctl disable slurmctld")  # only setup can start it again
-        user.ok("pause", "--yes", "lab")
+        user.ok("start", "slurm", timeout=1200)
+        user.ok("ssh", "slurm", "--", "sudo systemctl disable slurmctld")  # only setup can start it again
+        user.ok("pause", "--yes", "slurm")
         settings = "backup=s3:missing", f"backup_endpoint={lab.server.url}", f"backup_key_file={key}"
-        user.ok("config", "set", "lab", *settings)
-        result = user.run("resume", "lab", timeout=1200)
+        user.ok("config", "set", "slurm", *settings)
+        result = user.run("resume", "slurm", timeout=1200)
         assert result.returncode != 0
         assert "does not exist" in " ".join((result.stdout + result.stderr).split())
-        assert user.ok("ssh", "lab", "--", "srun --immediate=60 hostname") == "compute001\n"
+        assert user.ok("ssh", "slurm", "--", "srun --immediate=60 hostname") == "compute001\n"
     finally:
-        user.run("stop", "--yes", "--force", "lab")
+        user.run("stop", "--yes", "--force", "slurm")
