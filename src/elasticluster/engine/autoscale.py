@@ -15,6 +15,7 @@ from elasticluster.engine.events import Event, Notice, Warned, message
 from elasticluster.engine.evidence import record_failures, record_losses
 from elasticluster.engine.kinds import get_history, with_history
 from elasticluster.engine.limits.checks import is_lost_at_power_off
+from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.reconcile import count_builders
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Context, Operation
@@ -140,6 +141,7 @@ class _Executor:
         for builder, reason in reasons.items():
             delete_builders(operation, [builder], reason)
         context.store.save(operation.cluster)
+        relax_budget(operation)  # a share of it was reserved for them
 
     def _log_event(self, event: Event) -> None:
         self._context.log.record("scaling", message(event))
