@@ -52,11 +52,12 @@ def read_inventory(cluster: ClusterRecord, context: Context, *, outdated: bool =
     gone = {node.name for node in workers} - plan.present.keys() - running
     cluster = replace(cluster, nodes=tuple(node for node in cluster.nodes if node.name not in gone))
     others = tuple(instance for instance in plan.unmatched if instance not in recorded.values())
+    builders = tuple(list_builders(cluster, listing))
     return Inventory(
-        cluster=_add_rates(cluster, context, others),
+        cluster=_add_rates(cluster, context, (*others, *builders)),
         instances=instances,
         others=others,
-        builders=tuple(list_builders(cluster, listing)),
+        builders=builders,
         unknown=frozenset(node.name for node in workers if node.state not in SET_UP) & running,
     )
 
