@@ -423,15 +423,14 @@ def _release(operation: Operation) -> dict[str, str]:
         except CloudProviderError as error:
             errors["shared resources"] = str(error)
         cluster, context = operation.cluster, operation.context
-        # An adopted record lacks the builds, and an imported one lacks those since its export.
-        if cluster.image_builds or cluster.bake_workers or cluster.adopted:
-            errors |= delete_worker_images(
-                context.provider,
-                cluster.uuid,
-                context.clock,
-                operation.tell,
-                has_built=bool(cluster.image_builds),
-            )
+        # Always ask the cloud: an adopted record lacks the builds, and an imported one lacks later ones.
+        errors |= delete_worker_images(
+            context.provider,
+            cluster.uuid,
+            context.clock,
+            operation.tell,
+            has_built=bool(cluster.image_builds),
+        )
     return errors
 
 
