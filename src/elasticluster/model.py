@@ -950,12 +950,14 @@ class PreparedImage:
 
     Attributes:
         size: size in bytes, or 0 if unknown.
+        has_failed: whether it is known that this incomplete image will never be complete.
     """
 
     id: str
     key: str
     tags: Tags
     size: int = 0
+    has_failed: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

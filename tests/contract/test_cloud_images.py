@@ -30,7 +30,7 @@ from elasticluster.engine.images.worker_builder import Builder
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import list_builders
 from elasticluster.engine.resize import add_nodes
-from elasticluster.engine.start import start_cluster
+from elasticluster.engine.start import setup_cluster, start_cluster
 from elasticluster.engine.stop import stop_cluster
 from elasticluster.engine.wait import wait_until
 from elasticluster.engine.worker_images import (
@@ -199,6 +199,17 @@ def test_stop_deletes_the_snapshot_of_a_worker_image(commands: Commands, cloud: 
     assert [len(ids) - len(before[name]) for name, ids in list_captures(cloud.server).items()] == [1, 1]
     commands.stop()
     assert list_captures(cloud.server) == before
+
+
+@on("ec2")
+def test_setup_rebuilds_a_worker_image_that_was_deregistered_by_hand(commands: Commands, cloud: Ec2) -> None:
+    record, provider = commands.start_with_worker_image(managed=False), cloud.provider()
+    (old,) = (image for image in list_all_images(provider) if is_worker_image(image, record.uuid))
+    cloud.server.client().deregister_image(ImageId=old.id)
+    setup_cluster(commands.store.load("t"), commands.create_context(), StartOptions())
+    (new,) = (image for image in list_all_images(provider) if is_worker_image(image, record.uuid))
+    assert new.id.startswith("ami-")
+    assert new.id != old.id
 
 
 @on("ec2")

@@ -16,7 +16,7 @@ from tests.support.fakes import FakeClock
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import service
 from elasticluster.exceptions import CredentialsError, QuotaError
-from elasticluster.model import SetupResult
+from elasticluster.model import Failure, Layer, SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.state.store import DiskStore
 
@@ -291,6 +291,74 @@ def test_turning_the_key_off_deletes_the_image(lab):
     assert not lab.images
 
 
+def test_turning_the_key_off_takes_effect_although_a_worker_uses_the_image(lab):
+    lab.ok("start a")
+    lab.add_worker()
+    lab.template["bake_workers"] = "no"
+    lab.ok("setup a")
+    assert lab.add_worker() == "base"
+
+
+@pytest.mark.parametrize("is_in_use", [False, True])
+@pytest.mark.parametrize("key", ["before", "image_userdata"])
+def test_script_that_precedes_the_installation_rules_out_the_image_unless_the_user_bakes(lab, key, is_in_use):
+    playbook = lab.world.directory / "repository.yml"
+    playbook.write_text("- hosts: all\n  tasks: []\n")
+    lab.ok("start a")
+    if is_in_use:
+        lab.add_worker()
+    if key == "before":
+        lab.world.config[f"setup/{lab.template['setup']}"][key] = str(playbook)
+    else:
+        lab.template[key] = "add-apt-repository ppa:lab/tools"
+    assert f"A builder does not run `{key}`" in lab.ok("setup a")
+    assert len(lab.images) == is_in_use
+    assert lab.add_worker() == "base"
+    lab.ok("bake a")
+    assert "WARNING" not in lab.ok("setup a")
+    assert lab.add_worker() in lab.images
+
+
+@pytest.mark.parametrize(("packages", "is_usable"), [("bwa,samtools", True), ("samtools", False)])
+def test_old_image_is_kept_during_the_snapshot_only_if_workers_can_use_it(lab, packages, is_usable):
+    lab.template["compute_var_common_packages"] = "bwa"
+    lab.start_managed()
+    lab.cloud.finish_snapshots()
+    lab.run_round()
+    (old,) = lab.images
+    lab.template["compute_var_common_packages"] = packages
+    for _ in range(2):
+        assert "The cloud is finishing the image" in lab.ok("setup a")
+        assert (old in lab.images) == is_usable
+    assert lab.add_worker() == (old if is_usable else "base")
+    lab.ok("remove-node a compute001 --yes --force")
+    lab.cloud.finish_snapshots()
+    lab.ok("setup a")
+    assert [lab.add_worker()] == lab.images != [old]
+
+
+def test_setup_replaces_a_failed_snapshot_at_once(lab):
+    lab.start_managed()
+    (failed,) = lab.images
+    lab.cloud.snapshots[failed].status, lab.cloud.has_slow_snapshots = "killed", False
+    lab.ok("setup a")
+    assert not lab.builders
+    assert [lab.add_worker()] == lab.images != [failed]
+
+
+def test_task_that_fails_on_the_builder_warns_that_workers_may_fail_too(lab):
+    failure = Failure(layer=Layer.SETUP, message="No package matching 'nonesuch' is available")
+    lab.patch.setattr(
+        AnsibleSetupProvider, "bake", lambda *_: SetupResult(failures={"image-builder-1": failure})
+    )
+    assert "they may fail too" in lab.ok("start a")
+
+
+def test_dry_run_without_setup_announces_no_builder(lab):
+    assert "temporary" in lab.ok("start a --dry-run")
+    assert "temporary" not in lab.ok("start a --dry-run --no-setup")
+
+
 def test_baked_image_is_used_instead_and_survives_stop(lab):
     lab.ok("bake a")
     baked = lab.images
@@ -329,11 +397,13 @@ def test_adopted_cluster_has_no_builder_among_its_nodes_and_stop_deletes_everyth
     assert [*lab.images, *lab.cloud.machines] == []
 
 
-def test_stop_on_another_computer_deletes_an_image_that_was_built_after_the_export(lab):
-    archive = lab.world.directory / "a.zip"
+@pytest.mark.parametrize("exported_value", ["yes", "no"])
+def test_stop_on_another_computer_deletes_an_image_that_was_built_after_the_export(lab, exported_value):
+    archive, lab.template["bake_workers"] = lab.world.directory / "a.zip", exported_value
     lab.ok("start a --no-setup")
     lab.ok(f"export a --save-keys --yes -o {archive}")
     lab.world.ok(f"import {archive} --yes", computer="desktop")
+    lab.template["bake_workers"] = "yes"
     lab.ok("setup a")
     assert lab.images
     with lab.site.acting({"stop"}):
@@ -391,6 +461,26 @@ def test_cost_includes_the_builder(lab):
     lab.ok("start a")
     lab.ok("stop a --yes")
     assert lab.read_cost() == (pytest.approx(1, abs=0.01), "about")
+
+
+def test_hourly_cost_includes_a_running_builder(lab):
+    lab.world.config["cluster/a/compute"] = {"hourly_cost": 30}
+    lab.kill_start_while_installing()
+    assert json.loads(lab.world.run("status a --json").output)["cost"]["hourly"] == 31
+
+
+def test_autoscaler_releases_the_budget_that_was_reserved_for_a_builder(lab):
+    lab.patch.setattr(SiteProvider, "capabilities", replace(SiteProvider.capabilities, bills_stopped=True))
+    lab.template["budget"], lab.world.config["cluster/a/compute"] = 100, {"hourly_cost": 30}
+    lab.site.budgets["a"].add(100)
+    lab.start_managed()
+    lab.cloud.finish_snapshots()
+    lab.run_round()
+    assert not lab.builders
+    lab.site.pass_time(95 * HOUR)
+    assert lab.site.list_running("a", "frontend")
+    lab.site.pass_time(6 * HOUR)
+    assert not lab.site.list_running("a", "frontend")
 
 
 def test_builder_is_not_charged_after_its_deadline_if_the_computer_sleeps(lab):

@@ -50,6 +50,10 @@ class WorkerImages:
         for machine in self._cloud.machines.values():
             owner = self._owners.get(self._cloud.booted_from[machine.id], machine.tags.uuid)
             assert owner == machine.tags.uuid, "a node boots from the image of another cluster"
+            if machine.id not in step.before.instances and self._cloud.booted_from[machine.id] in existing:
+                records = (*step.before.records.values(), *step.after.records.values())
+                keys = {record.bake_workers for record in records if record.uuid == owner}
+                assert keys != {False}, "a new node boots from a worker image despite bake_workers=no"
             if is_builder(machine) and machine.state is RUNNING:
                 deadline = self._site.timers[machine.id].builder_deadline
                 assert deadline <= self._site.now + 2 * HOUR + 1, "nothing will power a builder off"

@@ -12,6 +12,7 @@ from elasticluster._util.hints import naming_overrides
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._providers import Providers
 from elasticluster.engine import resize, start
+from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import ignore
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import FlavorChange, StartPlan
@@ -90,6 +91,7 @@ class Draft:
         *,
         only: Collection[str] | None = None,
         flavors: Mapping[str, FlavorChange] | None = None,
+        options: StartOptions | None = None,
     ) -> StartPlan:
         """Run the preflight checks for starting all nodes, or for adding those named in `only`."""
         has_instances = any(node.instance_id for node in self.record.nodes)
@@ -101,7 +103,8 @@ class Draft:
             resize.check_quorum(record, context, only)
         checking = self._handle.mirror.checking_start() if only is None else contextlib.nullcontext()
         with naming_overrides(record), checking:
-            return start.check_start(record, context, store.key_pair(record), specs, only, flavors)
+            key = store.key_pair(record)
+            return start.check_start(record, context, key, specs, only, flavors, options=options)
 
     def commit(self) -> None:
         """Apply the edits to the cluster object. The next operation that passes its preflight saves them."""

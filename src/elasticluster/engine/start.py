@@ -273,6 +273,8 @@ def check_start(
     specs: Mapping[str, NodeSpec] | None = None,
     only: Collection[str] | None = None,
     changes: Mapping[str, FlavorChange] | None = None,
+    *,
+    options: StartOptions | None = None,
 ) -> StartPlan:
     """Run the preflight checks of :func:`bring_up_nodes` without fetching images or changing anything."""
     operation = Operation.begin(cluster, context, only)
@@ -282,7 +284,7 @@ def check_start(
     check_images(requests, context)
     forecast = preview_limits(operation, plan)
     if operation.starting:
-        preview_worker_images(operation, forecast)
+        preview_worker_images(operation, forecast, options or StartOptions())
     return replace(plan, forecast=forecast)
 
 

@@ -281,6 +281,9 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         """Return the entries of a node kind's package lists, which :meth:`image_key` does not cover."""
         return list_packages(self._settings, kind)
 
+    def has_before_playbook(self) -> bool:
+        return bool(self._settings.before)
+
     def restrict_to_cacheable(self) -> SetupProvider | None:
         """Return a provider that installs only the software that may be cached, or None if there is none."""
         settings = restrict_to_cacheable(self._settings)

@@ -14,7 +14,7 @@ from elasticluster.cluster._workflows.hosts import HostChanges, find_further_cha
 from elasticluster.config.assignments import Assignment, Changes, list_assignments
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.deadlines import parse_lifetime
-from elasticluster.engine.plan import FlavorChange, StartPlan
+from elasticluster.engine.plan import FlavorChange
 from elasticluster.exceptions import UsageError
 from elasticluster.model import Report, Verdict
 from elasticluster.naming import format_names
@@ -101,7 +101,9 @@ class Resume(BringUp):
         draft = self.edits.draft
         self._check_agent()
         self._check_locally(draft)
-        instances = draft.dry_run(self.edits.specs, flavors=self.flavors) if dry_run else StartPlan()
+        if not dry_run:
+            return Plan(draft=draft)
+        instances = draft.dry_run(self.edits.specs, flavors=self.flavors, options=self.options)
         return Plan(draft=draft, instances=instances)
 
     def _bring_up(self) -> Report:

@@ -118,7 +118,7 @@ class Start(BringUp):
             return Plan(draft=draft)
         if not dry_run:
             self.cluster.listener(Notice("Inspecting the hosts …"))
-        instances = draft.dry_run(self.edits.specs, flavors=self.flavors)
+        instances = draft.dry_run(self.edits.specs, flavors=self.flavors, options=self.options)
         hosts = HostChanges(claimed=instances.hosts, further=find_further_changes(self.handle, draft))
         return Plan(draft=draft, hosts=hosts, instances=instances)
 

@@ -27,6 +27,13 @@ class PackageLister(Protocol):
         """Return identifiers for the packages that a node kind needs beyond what its image key covers."""
 
 
+@runtime_checkable
+class CustomPreparer(Protocol):
+    """An optional method of a setup provider that can run the user's tasks before it installs software."""
+
+    def has_before_playbook(self) -> bool: ...
+
+
 @dataclass(frozen=True, slots=True)
 class Match:
     """A usable image, and the number of packages that setup must add to it."""
@@ -59,6 +66,16 @@ def describe_worker_base(provider: CloudProvider, spec: NodeSpec) -> str:
     change then. The flavor is included because it decides the architecture and the measured hardware.
     """
     return provider.image_base(spec) if provider.shares_kernel else f"{spec.image_id} {spec.flavor}"
+
+
+def find_early_script(setup: SetupProvider, spec: NodeSpec) -> str:
+    """Return the key, if any, that runs the user's code on a node before its software is installed.
+
+    Such code may add a package repository. Builders do not run it, so it rules out worker images.
+    """
+    if isinstance(setup, CustomPreparer) and setup.has_before_playbook():
+        return "before"
+    return "image_userdata" if spec.image_userdata.strip() else ""
 
 
 def find_best_image(contents: ImageContents, images: Iterable[PreparedImage]) -> Match | None:
@@ -121,6 +138,7 @@ def match_images(
         contents = describe_image(context.setup, spec)
         if contents.software and (base := context.provider.image_base(spec)):
             own = [image for image in images if is_worker_image(image) and image.tags.kind == spec.kind]
+            own = [] if find_early_script(context.setup, spec) else own
             own_base = describe_worker_base(context.provider, spec) if own else ""
             found = (
                 find_best_image(replace(contents, base=own_base), own),
@@ -153,7 +171,7 @@ def check_baked_images(
     if not (context.provider.captures_instances and any(map(context.setup.image_key, kinds))):
         return {}
     try:
-        images = list_owned_images(cluster.owner, context, cluster.uuid)
+        images = list_owned_images(cluster.owner, context, cluster.uuid if cluster.bake_workers else "")
         matches = match_images(specs, context, images)
     except CloudProviderError as error:
         operation.warn(f"Cannot list baked images: {error.message}")

@@ -27,7 +27,7 @@ from elasticluster.engine.ports import Clock, ClusterStore, EventLog
 from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.worker_images import needs_builder_until_ready
 from elasticluster.exceptions import ClusterError, ElastiClusterError
-from elasticluster.model import ClusterRecord, ImageRequest, Json, KeyPair, NodeRecord, NodeState
+from elasticluster.model import ClusterRecord, ImageRequest, Json, KeyPair, Layer, NodeRecord, NodeState
 
 # A transient unit, unlike the nodes' timer, leaves nothing on the disk that could end up in the image.
 _POWER_OFF = 'systemd-run --no-block /bin/sh -c "sleep $(($1 - $(date +%s))); systemctl poweroff"'
@@ -195,7 +195,9 @@ class Builder:
             if not (failure := result.failures.get(self.name)) and result.error:
                 raise ClusterError(f"Its builder failed: {result.error}")
         if failure:
-            raise ClusterError(f"Its builder failed: {failure}")
+            is_task = failure.layer is Layer.SETUP
+            outlook = "\nWorkers run the same tasks, so they may fail too." if is_task else ""
+            raise ClusterError(f"Its builder failed: {failure}{outlook}")
 
     def _capture(self, *, wait: bool) -> None:
         if self._cancelled.is_set():

@@ -6,12 +6,13 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.money import format_amount
 from elasticluster.engine._accounting.stored import HOUR
 from elasticluster.engine._accounting.totals import estimate_cost, get_price, get_rate, sum_charged
 from elasticluster.engine.images.builders import Recipe, build_recipes
 from elasticluster.engine.images.keys import ImageContents, is_cache_key
-from elasticluster.engine.images.selection import describe_worker_base, find_boot_problem
+from elasticluster.engine.images.selection import describe_worker_base, find_boot_problem, find_early_script
 from elasticluster.engine.operation import Context
 from elasticluster.engine.setup_job import get_node_size
 from elasticluster.engine.worker_images import (
@@ -40,6 +41,7 @@ class WorkerImagePlan:
         deadline: when their builders power off, in seconds since the epoch.
         pending: the kinds whose image the cloud is still finishing.
         outdated: the cluster's images that it no longer needs.
+        fallbacks: the outdated images that lack only packages, so that workers can still boot from them.
         obstacles: why a kind gets no image.
     """
 
@@ -47,6 +49,7 @@ class WorkerImagePlan:
     deadline: float = 0
     pending: set[str] = field(default_factory=set)
     outdated: list[PreparedImage] = field(default_factory=list)
+    fallbacks: list[PreparedImage] = field(default_factory=list)
     obstacles: dict[str, str] = field(default_factory=dict)
 
     def abandon(self, reason: str) -> None:
@@ -112,14 +115,21 @@ def _plan_kind(
     baked = (i for i in images if i.tags.owner == cluster.owner and not is_worker_image(i))
     if any(suits(image, recipe.contents) for image in baked if not is_cache_key(image.key)):
         return
+    if key := find_early_script(context.setup, spec):
+        plan.obstacles[spec.kind] = (
+            f"A builder does not run `{key}`, which may affect what is installed. If yours does not, you "
+            f"can build an image with: {CommandLine('bake', cluster.template)}"
+        )
+        return
     recipe = recipe.with_base_image(describe_worker_base(context.provider, spec))
     own = [image for image in plan.outdated if image.tags.kind == spec.kind]
     kept = [image for image in own if suits(image, recipe.contents)][:1]
+    plan.fallbacks += [image for image in own if recipe.contents.count_missing(image.key)]
     build = cluster.image_builds.get(spec.kind)
     is_recent = build and context.wall_time() < build.captured + SNAPSHOT_TIMEOUT
     can_finish = can_hand_over(cluster) or not needs_builder_until_ready(context.provider)
     if not kept and build and is_recent and can_finish and build.key == recipe.contents.key:
-        kept = [image for image in own if not image.key]
+        kept = [image for image in own if not (image.key or image.has_failed)]
         plan.pending |= {spec.kind} if kept else set()
     if kept:
         plan.outdated = [image for image in plan.outdated if image not in kept]

@@ -52,14 +52,19 @@ class HardwareAnnouncer(Protocol):
         """Update only the controllers. ``job.kind_vars`` has what was ``measured`` on some kinds."""
 
 
-def preview_worker_images(operation: Operation, forecast: ClusterRecord) -> None:
+def preview_worker_images(operation: Operation, forecast: ClusterRecord, options: StartOptions) -> None:
     """Say which builders a start would launch, given the record with its prices and deadlines."""
-    if forecast.bake_workers and not _is_for_one_run(forecast):
+    if _manages_images(forecast, options):
         plan = plan_worker_images(forecast, operation.context)
         for recipe in plan.recipes.values():
             operation.note(describe_builder(forecast, recipe.spec))
         for kind, reason in plan.obstacles.items():
             operation.warn(describe_obstacle(kind, reason))
+
+
+def _manages_images(cluster: ClusterRecord, options: StartOptions) -> bool:
+    is_relevant = bool(cluster.bake_workers or cluster.image_builds) and not _is_for_one_run(cluster)
+    return is_relevant and options.configure and not options.extra_args  # as for the cache
 
 
 def _is_for_one_run(cluster: ClusterRecord) -> bool:
@@ -71,9 +76,7 @@ class WorkerImages:
     """Call :meth:`launch`, :meth:`build` and :meth:`finish` in order. Leaving the block early cancels."""
 
     def __init__(self, operation: Operation, options: StartOptions) -> None:
-        cluster = operation.cluster
-        is_relevant = bool(cluster.bake_workers or cluster.image_builds) and not _is_for_one_run(cluster)
-        self._is_enabled = is_relevant and options.configure and not options.extra_args  # as for the cache
+        self._is_enabled = _manages_images(operation.cluster, options)
         self._operation, self._plan = operation, WorkerImagePlan()
         self._builders: list[Builder] = []
         self._futures: list[Future[None]] = []
@@ -140,18 +143,20 @@ class WorkerImages:
         if report.verdict is Verdict.NOT_READY:
             self._cancel()
             return replace(report, cluster=operation.cluster)
+        waiting = {*self._plan.obstacles, *self._plan.pending}
+        for kind in self._plan.pending:
+            self._report_pending(kind)
         if builders:
             with operation.phase(Phase.CAPTURE, len(builders)):
                 for builder, future in zip(builders, self._futures, strict=True):
                     future.result()
                     operation.done(Phase.CAPTURE, builder.name)
             for builder in builders:
-                self._report(builder)
+                if not self._conclude(builder):
+                    waiting.add(builder.kind)
             self._record()
             self._announce({builder.kind: builder.hardware for builder in builders if builder.hardware})
-        self._delete_outdated(
-            {*self._plan.obstacles, *(builder.kind for builder in builders if builder.error)}
-        )
+        self._delete_outdated(waiting)
         return replace(report, cluster=operation.cluster)
 
     def _delete_earlier_builders(self) -> None:
@@ -175,7 +180,8 @@ class WorkerImages:
                 now = operation.context.wall_time()
                 operation.cluster = note_builder_stop(operation.cluster, kind, now, Certainty.POSSIBLE)
 
-    def _report(self, builder: Builder) -> None:
+    def _conclude(self, builder: Builder) -> bool:
+        """Report a builder's result, and return whether its image is ready."""
         operation = self._operation
         if builder.error:
             retry = f"To try again: {CommandLine('setup', operation.cluster.name)}"
@@ -183,11 +189,16 @@ class WorkerImages:
         elif is_ready(operation.cluster, operation.context, builder.kind):
             builder.delete()
             operation.note(f"The image for '{builder.kind}' workers is ready.")
+            return True
         else:
-            operation.note(
-                f"The cloud is finishing the image for '{builder.kind}' workers. Until it is ready, new "
-                "workers install their own software."
-            )
+            self._report_pending(builder.kind)
+        return False
+
+    def _report_pending(self, kind: str) -> None:
+        self._operation.note(
+            f"The cloud is finishing the image for '{kind}' workers. Until it is ready, new workers install "
+            "their own software."
+        )
 
     def _cancel(self) -> None:
         for builder in self._builders:
@@ -255,16 +266,19 @@ class WorkerImages:
                 f"To check the cluster: {CommandLine('setup', operation.cluster.name)}"
             )
 
-    def _delete_outdated(self, failed: Collection[str]) -> None:
-        """Keep the complete images of the kinds that got no new one, since they may lack only a package."""
-        operation = self._operation
-        ids = [image.id for image in self._plan.outdated if not (image.key and image.tags.kind in failed)]
-        errors = operation.context.provider.remove_images(ids) if ids else {}
-        for image in ids:
-            if image in errors:
+    def _delete_outdated(self, waiting: Collection[str]) -> None:
+        """Keep the fallbacks of the kinds that are `waiting` for a new image."""
+        operation, outdated = self._operation, [image.id for image in self._plan.outdated]
+        needed = [image.id for image in self._plan.fallbacks if image.tags.kind in waiting]
+        reasons = dict.fromkeys(needed, "Workers boot from it until its replacement is ready.")
+        if ids := [image for image in outdated if image not in needed]:
+            errors = operation.context.provider.remove_images(ids)
+            reasons |= {image: error.message for image, error in errors.items()}
+        for image in outdated:
+            if image in reasons:
                 operation.note(
                     f"The outdated worker image {image} is kept until the next `setup` or `stop`. "
-                    f"{errors[image].message}"
+                    f"{reasons[image]}"
                 )
             else:
                 operation.note(f"Deleted the outdated worker image {image}.")

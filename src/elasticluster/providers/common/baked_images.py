@@ -73,13 +73,12 @@ def has_baked_name(name: str, tags: Mapping[str, str]) -> bool:
 
 
 def build_image(
-    image_id: str, tags: Mapping[str, str], size: int, *, baked: bool, complete: bool
+    image_id: str, tags: Mapping[str, str], size: int, *, baked: bool, complete: bool, failed: bool = False
 ) -> PreparedImage:
     """Build an image record.
 
     The tags are dropped unless `baked` is set, and the image key is dropped unless `complete` is also set.
     """
     trusted = tags if baked and IMAGE_KEY in tags else {}
-    return PreparedImage(
-        id=image_id, key=trusted.get(IMAGE_KEY, "") if complete else "", tags=to_tags(trusted), size=size
-    )
+    key = trusted.get(IMAGE_KEY, "") if complete else ""
+    return PreparedImage(id=image_id, key=key, tags=to_tags(trusted), size=size, has_failed=failed)

@@ -143,7 +143,8 @@ def _list_snapshots(cloud: Cloud, filters: dict[str, list[str]]) -> list[Prepare
         name, size = snapshot["SnapshotId"], snapshot.get("VolumeSize", 0) * 2**30
         origin = _ORIGIN_RE.match(snapshot.get("Description", ""))
         orphaned = origin is not None and used.isdisjoint({name, origin[1]})
-        snapshots.append(build_image(name, get_tags(snapshot), size, baked=orphaned, complete=False))
+        tags = get_tags(snapshot)
+        snapshots.append(build_image(name, tags, size, baked=orphaned, complete=False, failed=True))
     return snapshots
 
 
@@ -156,6 +157,5 @@ def _to_image(image: Any) -> PreparedImage:
     tags = get_tags(image)
     size = sum(disk.get("Ebs", {}).get("VolumeSize", 0) for disk in image.get("BlockDeviceMappings", ()))
     baked = has_baked_name(image.get("Name", ""), tags)
-    return build_image(
-        image["ImageId"], tags, size * 2**30, baked=baked, complete=image["State"] == AVAILABLE
-    )
+    complete, failed = image["State"] == AVAILABLE, image["State"] not in (AVAILABLE, _PENDING)
+    return build_image(image["ImageId"], tags, size * 2**30, baked=baked, complete=complete, failed=failed)

@@ -65,6 +65,5 @@ class GoogleImages(BakedImages):
 def _to_image(image: ApiResource) -> PreparedImage:
     name, tags = image["name"], parse_tags_json(image.get("description", ""))
     size = int(image.get("archiveSizeBytes") or 0)
-    return build_image(
-        name, tags, size, baked=has_baked_name(name, tags), complete=image["status"] == "READY"
-    )
+    complete, failed = image["status"] == "READY", image["status"] in ("FAILED", "DELETING")
+    return build_image(name, tags, size, baked=has_baked_name(name, tags), complete=complete, failed=failed)

@@ -15,6 +15,7 @@ from elasticluster.providers.openstack.servers import get_server, list_project_s
 BOOT_VOLUME_HINT = "Choose a flavor with a disk, and remove `boot_disk_size` and `boot_disk_type`."
 
 _ACTIVE = "active"
+_FAILED = ("killed", "deleted", "pending_delete", "deactivated")
 _SOURCE = "elasticluster.source"  # image property: the server that was baked
 _STOP_SECONDS = 180  # Nova allows a minute for a clean shutdown, then powers the server off
 _CAPTURE_TIMEOUT = 3600  # seconds
@@ -86,8 +87,9 @@ def _get_image_id(server: Any) -> str:
 def _to_image(image: Any) -> PreparedImage:
     tags = {name: str(value) for name, value in (image.properties or {}).items()}
     baked = _is_baked(image, tags)
+    complete, failed = image.status == _ACTIVE, image.status in _FAILED
     return build_image(
-        str(image.id), tags, int(image.size or 0), baked=baked, complete=image.status == _ACTIVE
+        str(image.id), tags, int(image.size or 0), baked=baked, complete=complete, failed=failed
     )
 
 
