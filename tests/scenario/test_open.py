@@ -142,6 +142,16 @@ def test_proxy_command_works_with_nologin_shell(home, cluster):
         assert content(command) == "/first"
 
 
+@pytest.mark.full
+def test_open_waits_for_a_slow_login_if_the_ssh_timeout_is_raised(run, home, cluster):
+    assert run("start", "--no-setup", "--set", "ssh_probe_timeout=30", "pages").returncode == 0
+    delay = 'case "$*" in *"-L "*) sleep 22 ;; esac'
+    (home / "ssh").write_text(f'#!/bin/sh\n{delay}\nexec {shutil.which("ssh")} "$@"\n')
+    (home / "ssh").chmod(0o755)
+    with opened(home, PATH=f"{home}:{os.environ['PATH']}") as command:
+        assert content(command) == "/first"
+
+
 def test_ctrl_c_exits_with_130(home, cluster, snapshot: Snapshot):
     with opened(home) as command:
         assert content(command) == "/first"

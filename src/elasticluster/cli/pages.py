@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 import time
 from collections.abc import Iterator
@@ -23,15 +24,10 @@ if TYPE_CHECKING:
 
 _HOST = "127.0.0.1"
 _MAX_PORT = 65535
-_CONNECT_TIMEOUT = 20
+_MIN_SSH_TIMEOUT = 5  # seconds; `ssh_probe_timeout` can raise it
 _RESPONSE_TIMEOUT = 20  # seconds; some services are slow on the first request
 _RECONNECT_DELAY = 3  # seconds
-_TUNNEL_OPTIONS = {
-    "ExitOnForwardFailure": "yes",
-    "ServerAliveInterval": "5",
-    "ServerAliveCountMax": "3",
-    "BatchMode": "yes",
-}
+_TUNNEL_OPTIONS = {"ExitOnForwardFailure": "yes", "ServerAliveCountMax": "3", "BatchMode": "yes"}
 
 
 class OpenPage(Command):
@@ -96,7 +92,7 @@ class OpenPage(Command):
         """Wait for any HTTP response through the tunnel."""
         import http.client
 
-        deadline = time.monotonic() + _CONNECT_TIMEOUT
+        deadline = time.monotonic() + 4 * _get_ssh_timeout(cluster)
         while time.monotonic() < deadline and tunnel.poll() is None:
             with closing(http.client.HTTPConnection(_HOST, port, timeout=_RESPONSE_TIMEOUT)) as connection:
                 try:
@@ -117,7 +113,8 @@ class OpenPage(Command):
         self._reload_cluster(cluster, page)  # may raise a more specific error
         raise ReadinessError(
             "Could not connect to the cluster.",
-            hint=f"Check it with `{CommandLine('status', cluster.name)}`.",
+            hint=f"Check it with `{CommandLine('status', cluster.name)}`. If logging in is slow, raise "
+            "`ssh_probe_timeout`.",
         )
 
     def _keep_reconnecting(self, cluster: Cluster, page: Page, port: int) -> NoReturn:
@@ -150,6 +147,10 @@ class OpenPage(Command):
         return cluster
 
 
+def _get_ssh_timeout(cluster: Cluster) -> int:
+    return max(_MIN_SSH_TIMEOUT, math.ceil(cluster.ssh_probe_timeout))
+
+
 def _get_tunnel_node(page: Page) -> str | None:
     """Return the name of the node at which the tunnel ends, or None for the frontend."""
     return page.node if page.loopback else None
@@ -167,7 +168,8 @@ def _open_tunnel(cluster: Cluster, page: Page, port: int) -> AbstractContextMana
     host = _HOST if page.loopback else (node.private_ip if node else None) or page.node
     forward = f"{_HOST}:{port}:{f'[{host}]' if ':' in host else host}:{page.port}"
     target = cluster.get_ssh_to_node(_get_tunnel_node(page)).ssh_target()
-    arguments = ["-N", "-T", "-L", forward, *options(_TUNNEL_OPTIONS)]
+    keepalive = {"ServerAliveInterval": str(_get_ssh_timeout(cluster))}
+    arguments = ["-N", "-T", "-L", forward, *options(_TUNNEL_OPTIONS | keepalive)]
     command = ssh_command(target, cluster.known_hosts_file, arguments)
     return child(command, stdin=subprocess.DEVNULL, env={**os.environ, **ENVIRONMENT})
 

@@ -23,6 +23,7 @@ def page(user: Any, *command: str) -> Iterator[str]:
     opened = user.begin(*command, stdout=subprocess.PIPE)
     try:
         address = opened.stdout.readline().strip()
+        assert address, f"The command printed no URL, and exited with {opened.wait()}."
         port = urlsplit(address).port
         assert listening(port) == [f"127.0.0.1:{port}"]
         yield address
