@@ -285,7 +285,9 @@ def test_stop_succeeds_if_nodes_and_image_service_are_down(lab, world, monkeypat
     world.setup.busy = lambda *_args: pytest.fail("would wait for an unreachable node")
     world.cloud.list_images = fail
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
-    assert "HTTP 503" in lab.ok("stop lab")
+    output = lab.ok("stop lab")
+    assert "may be incomplete: HTTP 503" in output
+    assert "Could not look for worker images: HTTP 503" in output
     assert not world.cloud.machines
 
 

@@ -10,8 +10,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Protocol, runtime_checkable
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.engine._accounting.observe import note_builder_stop
-from elasticluster.engine.events import Listener, Notice
+from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import list_builders
 from elasticluster.engine.ports import Clock, CloudProvider
@@ -67,14 +68,16 @@ def delete_worker_images(
     """Delete the images of a cluster whose instances have been destroyed, and return the errors.
 
     The images are listed again afterwards, because deleting an unfinished one can leave its snapshot.
-    Unless the cluster is known to have built one, it is no error that the user may not list images.
+    Unless the cluster is known to have built one, it is no error if the images cannot be listed.
     """
     deleted: set[str] = set()
     errors: dict[str, CloudProviderError] = {}
 
     def delete_remaining() -> bool:
+        nonlocal has_built
         errors.clear()
         while ids := sorted({i.id for i in list_all_images(provider) if is_worker_image(i, uuid)} - deleted):
+            has_built = True
             errors.update(provider.remove_images(ids))
             for image in (image for image in ids if image not in errors):
                 deleted.add(image)
@@ -88,7 +91,11 @@ def delete_worker_images(
             delete_remaining, timeout=_DELETION_TIMEOUT, interval=provider.polling_interval, clock=clock
         )
     except CloudProviderError as error:
-        return {} if isinstance(error, CredentialsError) and not has_built else {"worker images": str(error)}
+        if has_built:
+            return {"worker images": str(error)}
+        if not isinstance(error, CredentialsError):  # a user who may not list images has built none
+            check = CommandLine("gc", "--images")
+            tell(Warned(f"Could not look for worker images: {error.message}\nTo look later: {check}"))
     return {image: str(error) for image, error in errors.items()}
 
 
