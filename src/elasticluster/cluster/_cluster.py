@@ -1081,7 +1081,8 @@ class Cluster(DictAccessMixin):
 
         If `only` is set, run the checks for :meth:`grow` instead.
         """
-        return Draft(self._handle).dry_run(specs or (self._handle.specs if only is None else None), only=only)
+        specs = specs or (self._handle.specs if only is None else None)
+        return Draft(self._handle).dry_run(StartOptions(specs=specs or {}), only=only)
 
     def preview_losses(self) -> StopImpact:
         """Describe the data that :meth:`stop` would delete and the resources it would keep.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import copy
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Self
 
@@ -15,10 +15,10 @@ from elasticluster.engine import resize, start
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import ignore
 from elasticluster.engine.operation import Context
-from elasticluster.engine.plan import FlavorChange, StartPlan
+from elasticluster.engine.plan import StartPlan
 from elasticluster.engine.ports import EventLog, SetupProvider
 from elasticluster.exceptions import StateError
-from elasticluster.model import ClusterRecord, ComponentRef, NodeSpec
+from elasticluster.model import ClusterRecord, ComponentRef
 from elasticluster.providers import AbstractCloudProvider
 from elasticluster.providers.registry import make_cloud_provider, make_setup_provider
 from elasticluster.state.memory import MemoryStore
@@ -86,12 +86,7 @@ class Draft:
         return replace(context, tell=ignore) if quiet else context
 
     def dry_run(
-        self,
-        specs: Mapping[str, NodeSpec] | None = None,
-        *,
-        only: Collection[str] | None = None,
-        flavors: Mapping[str, FlavorChange] | None = None,
-        options: StartOptions | None = None,
+        self, options: StartOptions | None = None, *, only: Collection[str] | None = None
     ) -> StartPlan:
         """Run the preflight checks for starting all nodes, or for adding those named in `only`."""
         has_instances = any(node.instance_id for node in self.record.nodes)
@@ -103,8 +98,7 @@ class Draft:
             resize.check_quorum(record, context, only)
         checking = self._handle.mirror.checking_start() if only is None else contextlib.nullcontext()
         with naming_overrides(record), checking:
-            key = store.key_pair(record)
-            return start.check_start(record, context, key, specs, only, flavors, options=options)
+            return start.check_start(record, context, store.key_pair(record), options, only)
 
     def commit(self) -> None:
         """Apply the edits to the cluster object. The next operation that passes its preflight saves them."""

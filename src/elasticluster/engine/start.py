@@ -33,7 +33,7 @@ from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
 from elasticluster.engine.operation import Context, Operation, update_from_instance
-from elasticluster.engine.plan import Batch, FlavorChange, StartPlan, plan_start
+from elasticluster.engine.plan import Batch, StartPlan, plan_start
 from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import delete_record, rollback
 from elasticluster.engine.setup_job import check_sizes
@@ -270,21 +270,18 @@ def check_start(
     cluster: ClusterRecord,
     context: Context,
     key: KeyPair,
-    specs: Mapping[str, NodeSpec] | None = None,
-    only: Collection[str] | None = None,
-    changes: Mapping[str, FlavorChange] | None = None,
-    *,
     options: StartOptions | None = None,
+    only: Collection[str] | None = None,
 ) -> StartPlan:
     """Run the preflight checks of :func:`bring_up_nodes` without fetching images or changing anything."""
-    operation = Operation.begin(cluster, context, only)
-    operation.starting, operation.flavors = only is None, {**(changes or {})}
-    plan = restrict_plan(_plan_operation(operation, specs, dry_run=True), only, operation.cluster)
+    operation, options = Operation.begin(cluster, context, only), options or StartOptions()
+    operation.starting, operation.flavors = only is None, {**options.flavors}
+    plan = restrict_plan(_plan_operation(operation, options.specs, dry_run=True), only, operation.cluster)
     plan, requests = run_preflight(operation, plan, key)
     check_images(requests, context)
     forecast = preview_limits(operation, plan)
     if operation.starting:
-        preview_worker_images(operation, forecast, options or StartOptions())
+        preview_worker_images(operation, forecast, options)
     return replace(plan, forecast=forecast)
 
 

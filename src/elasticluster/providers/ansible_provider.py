@@ -282,6 +282,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         return list_packages(self._settings, kind)
 
     def has_before_playbook(self) -> bool:
+        """Return whether a playbook of the user's runs before the software is installed."""
         return bool(self._settings.before)
 
     def restrict_to_cacheable(self) -> SetupProvider | None:

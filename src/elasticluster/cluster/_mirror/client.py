@@ -21,6 +21,7 @@ from elasticluster.cluster._mirror.wake import Wake
 from elasticluster.cluster._repository import Repository
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine.account import list_cluster_instances
+from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Listener, Notice, Warned, ignore
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.managed import identity
@@ -399,7 +400,7 @@ class Mirror:
 
     def _run_preflight(self) -> StartPlan:
         record, context = self._handle.record, replace(self._handle.context(), tell=ignore)
-        return check_start(record, context, self._store.key_pair(record), changes=self._flavors)
+        return check_start(record, context, self._store.key_pair(record), StartOptions(flavors=self._flavors))
 
     def _rebase(self, stored: ClusterRecord) -> None:
         """Give the cluster object a new stored state, keeping its unsaved settings and nodes."""

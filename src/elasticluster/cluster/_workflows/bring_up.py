@@ -14,7 +14,7 @@ from elasticluster.cluster._workflows.hosts import HostChanges, find_further_cha
 from elasticluster.config.assignments import Assignment, Changes, list_assignments
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.deadlines import parse_lifetime
-from elasticluster.engine.plan import FlavorChange
+from elasticluster.engine.plan import FlavorChange, StartPlan
 from elasticluster.exceptions import UsageError
 from elasticluster.model import Report, Verdict
 from elasticluster.naming import format_names
@@ -79,6 +79,9 @@ class BringUp(Workflow[Plan]):
             self._warn(unchanged)
         return report
 
+    def _complete_options(self) -> StartOptions:
+        return replace(self.options, specs=self.edits.specs, flavors=self.flavors)
+
     @abstractmethod
     def _bring_up(self) -> Report: ...
 
@@ -101,15 +104,11 @@ class Resume(BringUp):
         draft = self.edits.draft
         self._check_agent()
         self._check_locally(draft)
-        if not dry_run:
-            return Plan(draft=draft)
-        instances = draft.dry_run(self.edits.specs, flavors=self.flavors, options=self.options)
+        instances = draft.dry_run(self._complete_options()) if dry_run else StartPlan()
         return Plan(draft=draft, instances=instances)
 
     def _bring_up(self) -> Report:
-        return self.handle.cluster.bring_up(
-            replace(self.options, specs=self.edits.specs, lifetime=self._lifetime, flavors=self.flavors)
-        )
+        return self.handle.cluster.bring_up(replace(self._complete_options(), lifetime=self._lifetime))
 
 
 class Setup(BringUp):

@@ -118,7 +118,7 @@ class Start(BringUp):
             return Plan(draft=draft)
         if not dry_run:
             self.cluster.listener(Notice("Inspecting the hosts …"))
-        instances = draft.dry_run(self.edits.specs, flavors=self.flavors, options=self.options)
+        instances = draft.dry_run(self._complete_options())
         hosts = HostChanges(claimed=instances.hosts, further=find_further_changes(self.handle, draft))
         return Plan(draft=draft, hosts=hosts, instances=instances)
 
@@ -138,7 +138,7 @@ class Start(BringUp):
         return draft.with_record(replace(draft.record, elastic=elastic))
 
     def _bring_up(self) -> Report:
-        return self.cluster.bring_up(replace(self.options, specs=self.edits.specs, flavors=self.flavors))
+        return self.cluster.bring_up(self._complete_options())
 
 
 def build_template_conflict(name: str, template: str, existing: str, *options: str) -> ClusterConflict:
