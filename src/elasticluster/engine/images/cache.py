@@ -23,6 +23,7 @@ from elasticluster.engine.images.builders import (
 )
 from elasticluster.engine.images.selection import (
     find_best_image,
+    find_early_script,
     get_image_selector,
     list_owned_images,
     match_images,
@@ -131,7 +132,8 @@ class _Cache:
 
     def apply(self, requests: Sequence[InstanceRequest]) -> list[InstanceRequest]:
         images = self._list_fresh_images()
-        specs = {get_image_selector(item.spec): item.spec for item in requests if _is_eligible(item.spec)}
+        eligible = filter(self._is_eligible, (item.spec for item in requests))
+        specs = {get_image_selector(spec): spec for spec in eligible}
         found = {
             selector: match.image.id
             for selector, spec in specs.items()
@@ -140,7 +142,7 @@ class _Cache:
         }
         return [
             replace(item, image=item.image or found.get(get_image_selector(item.spec), ""))
-            if _is_eligible(item.spec)
+            if self._is_eligible(item.spec)
             else item
             for item in requests
         ]
@@ -163,7 +165,10 @@ class _Cache:
         if later := [elastic.spec for kind, elastic in cluster.elastic.items() if kind not in requested]:
             baked = match_images(later, context, list_owned_images(cluster.owner, context))
             specs |= {spec.kind: spec for spec in later if not baked.get(get_image_selector(spec))}
-        return [*filter(_is_eligible, specs.values())]
+        return [*filter(self._is_eligible, specs.values())]
+
+    def _is_eligible(self, spec: NodeSpec) -> bool:
+        return not find_early_script(self._context.setup, spec)
 
     def _list_images(self) -> list[PreparedImage]:
         owner = self._operation.cluster.owner
@@ -291,11 +296,6 @@ def _try_lock(context: Context, name: str) -> Iterator[bool]:
             except ClusterLocked:
                 locked = False
         yield locked
-
-
-def _is_eligible(spec: NodeSpec) -> bool:
-    """Return whether a node can use the cache. User data may have to run before anything is installed."""
-    return not spec.image_userdata.strip()
 
 
 def _is_expired(image: PreparedImage, now: float) -> bool:

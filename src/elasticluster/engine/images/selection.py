@@ -28,10 +28,11 @@ class PackageLister(Protocol):
 
 
 @runtime_checkable
-class CustomPreparer(Protocol):
-    """An optional method of a setup provider that can run the user's tasks before it installs software."""
+class SetupWithHooks(Protocol):
+    """An optional method of a setup provider that can run the user's own playbooks."""
 
-    def has_before_playbook(self) -> bool: ...
+    def has_before_playbook(self) -> bool:
+        """Return whether a playbook of the user's runs before the software is installed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,9 +72,10 @@ def describe_worker_base(provider: CloudProvider, spec: NodeSpec) -> str:
 def find_early_script(setup: SetupProvider, spec: NodeSpec) -> str:
     """Return the key, if any, that runs the user's code on a node before its software is installed.
 
-    Such code may add a package repository. Builders do not run it, so it rules out worker images.
+    Such code may add a package repository. Builders do not run it, so it rules out worker images and
+    cached images.
     """
-    if isinstance(setup, CustomPreparer) and setup.has_before_playbook():
+    if isinstance(setup, SetupWithHooks) and setup.has_before_playbook():
         return "before"
     return "image_userdata" if spec.image_userdata.strip() else ""
 

@@ -31,6 +31,7 @@ from elasticluster.model import ClusterRecord, ImageRequest, Json, KeyPair, Laye
 
 # A transient unit, unlike the nodes' timer, leaves nothing on the disk that could end up in the image.
 _POWER_OFF = 'systemd-run --no-block /bin/sh -c "sleep $(($1 - $(date +%s))); systemctl poweroff"'
+_WORKERS_MAY_FAIL = "\nWorkers run the same tasks, so they may fail too, unless the cause was temporary."
 
 
 class _Cancelled(BaseException):
@@ -195,8 +196,7 @@ class Builder:
             if not (failure := result.failures.get(self.name)) and result.error:
                 raise ClusterError(f"Its builder failed: {result.error}")
         if failure:
-            is_task = failure.layer is Layer.SETUP
-            outlook = "\nWorkers run the same tasks, so they may fail too." if is_task else ""
+            outlook = _WORKERS_MAY_FAIL if failure.layer is Layer.SETUP else ""
             raise ClusterError(f"Its builder failed: {failure}{outlook}")
 
     def _capture(self, *, wait: bool) -> None:

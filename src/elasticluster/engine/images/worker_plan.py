@@ -117,8 +117,8 @@ def _plan_kind(
         return
     if key := find_early_script(context.setup, spec):
         plan.obstacles[spec.kind] = (
-            f"A builder does not run `{key}`, which may affect what is installed. If yours does not, you "
-            f"can build an image with: {CommandLine('bake', cluster.template)}"
+            f"A builder does not run `{key}`, which may affect what is installed. If your code has no such "
+            f"effect, you can build an image with: {CommandLine('bake', cluster.template)}"
         )
         return
     recipe = recipe.with_base_image(describe_worker_base(context.provider, spec))

@@ -152,7 +152,7 @@ class WorkerImages:
                     future.result()
                     operation.done(Phase.CAPTURE, builder.name)
             for builder in builders:
-                if not self._conclude(builder):
+                if not self._report_result(builder):
                     waiting.add(builder.kind)
             self._record()
             self._announce({builder.kind: builder.hardware for builder in builders if builder.hardware})
@@ -180,7 +180,7 @@ class WorkerImages:
                 now = operation.context.wall_time()
                 operation.cluster = note_builder_stop(operation.cluster, kind, now, Certainty.POSSIBLE)
 
-    def _conclude(self, builder: Builder) -> bool:
+    def _report_result(self, builder: Builder) -> bool:
         """Report a builder's result, and return whether its image is ready."""
         operation = self._operation
         if builder.error:
