@@ -417,6 +417,20 @@ def test_image_can_be_baked_from_an_instance_with_a_local_ssd(cloud, orders):
     )
 
 
+@pytest.mark.parametrize(
+    ("status", "is_usable", "has_failed"),
+    [("READY", True, False), ("PENDING", False, False), ("FAILED", False, True), ("DELETING", False, True)],
+)
+def test_unfinished_image_differs_from_a_failed_one(cloud, orders, status, is_usable, has_failed):
+    provider = cloud.provider()
+    (instance,) = orders.new(names=("a",)).place(provider)
+    provider.capture_instances([ImageRequest(instance_id=instance.id, key="k", tags=instance.tags)])
+    (image,) = provider.list_all_images()
+    cloud.server.images[image.id]["status"] = status
+    (image,) = provider.list_all_images()
+    assert (bool(image.key), image.has_failed) == (is_usable, has_failed)
+
+
 def test_older_machine_types_default_to_balanced_disks_that_use_ssd_quota(cloud, orders):
     for flavor in ("e2-small", "n4-standard-2"):
         orders.new(flavor=flavor).place(cloud.provider())
