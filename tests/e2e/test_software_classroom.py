@@ -1,11 +1,14 @@
 """A class of thirty uses JupyterHub over HTTPS, on an elastic cluster with a certificate from Pebble."""
 
+import contextlib
 import csv
 import hashlib
 import json
+import os
 import socket
 import ssl
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from urllib.error import HTTPError
 
 import pytest
@@ -225,8 +228,11 @@ def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classr
     assert classroom.teacher.run("reset-password", "physics", "jg2", "nobody").returncode == 2
     assert classroom.read_handout()["jg2"]["password"] == password
 
-    files = [path for path in classroom.teacher.home.rglob("*") if path.is_file()]
-    logs = classroom.ssh("sudo journalctl").encode() + b"".join(path.read_bytes() for path in files)
+    logs = classroom.ssh("sudo journalctl").encode()
+    for directory, _, names in os.walk(classroom.teacher.home):
+        for path in filter(Path.is_file, (Path(directory, name) for name in names)):
+            with contextlib.suppress(FileNotFoundError):  # the autoscaler's temporary files come and go
+                logs += path.read_bytes()
     assert not [
         text for text in (password, *(row["password"] for row in logins.values())) if text.encode() in logs
     ]
