@@ -70,7 +70,7 @@ def _check_yaml(path: Path, check: Callable[[yaml.Node], str]) -> str:
     except yaml.MarkedYAMLError as exc:
         line = exc.problem_mark.line + 1 if exc.problem_mark else 1
         return f"cannot be read: line {line}: {exc.problem}"
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as exc:
+    except (OSError, UnicodeDecodeError, RecursionError, yaml.YAMLError) as exc:
         return f"cannot be read: {str(exc).splitlines()[0]}"
 
 
@@ -131,7 +131,7 @@ def _find_references(path: Path) -> _References | None:
     try:
         root = _parse_playbook(path)
         text = path.read_text(encoding="utf-8")
-    except (OSError, ValueError, yaml.YAMLError):
+    except (OSError, ValueError, RecursionError, yaml.YAMLError):
         return None
     if root is None:
         return None

@@ -238,7 +238,7 @@ def _load_rules(role: Path) -> Mapping[str, Mapping[str, Json]]:
     schema = Schema({str: {"groups": [str], "requires": [str], "unless": [str], "ignored": str}})
     try:
         rules: Mapping[str, Mapping[str, Json]] = schema(load_yaml(path) or {})
-    except (OSError, ValueError, yaml.YAMLError) as exc:
+    except (OSError, ValueError, RecursionError, yaml.YAMLError) as exc:
         raise ConfigurationError(f"Could not read {path}: {exc}") from exc
     except Invalid as exc:
         raise ConfigurationError(f"{path}: {'.'.join(map(str, exc.path))}: {exc.error_message}.") from exc

@@ -42,7 +42,7 @@ def parse_columns(value: Json) -> dict[str, str]:
     try:
         # With this loader, a heading such as "No" stays a string.
         columns = yaml.load(value, yaml.BaseLoader) if isinstance(value, str) else value  # noqa: S506
-    except yaml.YAMLError:
+    except (yaml.YAMLError, RecursionError):
         columns = [value]
     if not isinstance(columns := columns or {}, dict) or any(
         isinstance(item, list | dict) for item in columns.values()
@@ -189,9 +189,9 @@ def _parse_list(text: str) -> Json:
 
     try:
         return json.loads(text)  # the stored form, which YAML would parse far more slowly
-    except ValueError:
+    except (ValueError, RecursionError):
         pass
     try:
         return yaml.load(text, yaml.BaseLoader)  # noqa: S506 - it builds only strings, lists and dictionaries
-    except yaml.YAMLError:
+    except (yaml.YAMLError, RecursionError):
         raise ValueError(f"{_EXPECTED}, not {quote(text)}") from None

@@ -75,7 +75,7 @@ def load_image_inputs(folder: Path) -> ImageInputs:
     )
     try:
         return ImageInputs(folder=folder, declared=True, **schema(load_yaml(path) or {}))
-    except (OSError, ValueError, yaml.YAMLError) as exc:
+    except (OSError, ValueError, RecursionError, yaml.YAMLError) as exc:
         raise ConfigurationError(f"Could not read {path}: {exc}") from exc
     except Invalid as exc:
         location = "".join(f"{part}: " for part in exc.path[:1])

@@ -352,7 +352,7 @@ def _load_system(path: Path) -> System:
     try:
         data = load_yaml(path)
         return _build_system(path.parents[1], _build_schema()(data))
-    except (OSError, ValueError, yaml.YAMLError) as exc:
+    except (OSError, ValueError, RecursionError, yaml.YAMLError) as exc:
         raise ConfigurationError(f"Could not read {path}: {exc}") from exc
     except Invalid as exc:
         location = ".".join(map(str, exc.path))

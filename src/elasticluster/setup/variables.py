@@ -64,7 +64,7 @@ def read_argument_specs(role: Path) -> Mapping[str, Mapping[str, Any]]:
             for entry_point in load_yaml(path)["argument_specs"].values()
             for name, spec in entry_point.get("options", {}).items()
         }
-    except (OSError, ValueError, TypeError, KeyError, AttributeError, yaml.YAMLError) as exc:
+    except (OSError, ValueError, TypeError, KeyError, AttributeError, RecursionError, yaml.YAMLError) as exc:
         raise ConfigurationError(f"Could not read argument specs from {path}: {exc}") from exc
 
 

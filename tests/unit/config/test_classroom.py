@@ -9,7 +9,7 @@ from elasticluster.cli.guests import format_guests
 from elasticluster.conf._preflight import find_problems
 from elasticluster.config.differences import differences, merge_template
 from elasticluster.setup.formats import is_template
-from elasticluster.setup.guests import convert_guests
+from elasticluster.setup.guests import convert_guests, parse_columns
 
 GUESTS, HUB = "global_var_common_guests", "frontend_var_jupyterhub"
 
@@ -164,3 +164,9 @@ def test_skipped_row_is_stored_but_is_not_counted_as_a_guest(files):
         None,
     ]
     assert [person.user for person in configuration.preview_guests("slurm").accounts] == ["wei"]
+
+
+@pytest.mark.parametrize("convert", [convert_guests, parse_columns])
+def test_deeply_nested_value_gets_an_error_message(convert):
+    with pytest.raises(ValueError, match="expected"):
+        convert("[" * 1500)

@@ -36,7 +36,7 @@ def prepend_command(userdata: str, *commands: Sequence[str]) -> str:
 def _merge_cloud_config(text: str, commands: Sequence[Sequence[str]]) -> str:
     import yaml
 
-    with contextlib.suppress(yaml.YAMLError, ValueError):
+    with contextlib.suppress(yaml.YAMLError, ValueError, RecursionError):
         config = (yaml.safe_load(text) or {}) if text.split(maxsplit=1)[0] == _CLOUD_CONFIG else None
         if isinstance(config, dict) and isinstance(own := config.get("bootcmd", []), list):
             merged = {**config, "bootcmd": [*map(list, commands), *own]}

@@ -134,7 +134,7 @@ def check_readable(paths: Iterable[str]) -> None:
     for path in filter(os.path.exists, paths):
         try:
             yaml.safe_load(Path(path).read_text(encoding="utf-8"))
-        except (OSError, ValueError, yaml.YAMLError) as exc:
+        except (OSError, ValueError, RecursionError, yaml.YAMLError) as exc:
             mark = getattr(exc, "problem_mark", None)  # the message itself may quote a password
             line = f" Invalid YAML at line {mark.line + 1}." if mark else ""
             raise CredentialsError(

@@ -83,7 +83,7 @@ def check_environment(path: Path) -> str:
     except yaml.MarkedYAMLError as exc:
         line = exc.problem_mark.line + 1 if exc.problem_mark else 1
         return f"line {line}: {exc.problem}; expected YAML, as `conda env export` writes it"
-    except yaml.YAMLError:
+    except (yaml.YAMLError, RecursionError):
         return "expected YAML encoded as UTF-8"
     if problem := check_structure(spec):
         return problem
