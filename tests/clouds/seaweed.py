@@ -160,6 +160,10 @@ def _provide_keys(file: Path) -> dict[str, tuple[str, str]]:
 
 
 def _find_free_ports(count: int) -> list[int]:
-    with contextlib.ExitStack() as stack:
-        probes = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [probe.getsockname()[1] for probe in probes]
+    """Avoid the ports that the kernel gives to outgoing connections, which may take one during startup."""
+    ports: set[int] = set()
+    while len(ports) < count:
+        port = secrets.choice(range(20000, 32768))
+        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", port)):
+            ports.add(port)
+    return [*ports]
