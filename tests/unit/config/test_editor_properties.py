@@ -80,13 +80,14 @@ VALUES = {
     "ansible_ssh_pipelining": st.sampled_from(["yes", "no"]),
     "global_var_note": SCRIPTS,
     "compute_var_note": WORDS,
-    "global_var_db_password": WORDS,
+    "global_var_db_password": WORDS.map("pw{}".format),  # other values that contain it would be masked
 }
-LISTS = ("compute_groups", "global_var_common_packages")
+LISTS = {"compute_groups": ["r", "conda"], "global_var_common_packages": ["git", "conda"]}
 EDITS = st.one_of(
     *(st.builds(Assignment, st.just(name), values) for name, values in VALUES.items()),
-    st.builds(
-        Assignment, st.sampled_from(LISTS), st.sampled_from(["git", "conda"]), st.sampled_from(["+=", "-="])
+    *(
+        st.builds(Assignment, st.just(name), st.sampled_from(items), st.sampled_from(["+=", "-="]))
+        for name, items in LISTS.items()
     ),
     st.sampled_from(["compute.flavor", "image_userdata", "global_var_common_packages", "global_var_note"]),
 )
