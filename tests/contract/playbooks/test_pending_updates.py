@@ -51,8 +51,7 @@ def test_only_newer_versions_in_a_security_archive_are_reported(tmp_path):
     (lists / "mirror_dists_trixie-security_main_binary-all_Packages.gz").write_bytes(compressed)
     (lists / "mirror_dists_trixie-security_contrib_binary-all_Packages").write_text(describe({"extra": "2"}))
     script = (ROLES / "common/files/pending-updates.sh").read_text()
-    for path in ("/var/lib/apt", "/etc/ssh", "/run/", "/boot"):
-        script = script.replace(path, f"{tmp_path}{path}")
+    script = re.sub("/var/lib/apt|/etc/ssh|/run/|/boot", rf"{tmp_path}\g<0>", script)
 
     def report():
         environment = os.environ | {"DPKG_ADMINDIR": str(tmp_path)}
