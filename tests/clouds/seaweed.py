@@ -7,7 +7,6 @@ import fcntl
 import json
 import secrets
 import signal
-import socket
 import subprocess
 import time
 from collections.abc import Iterator
@@ -17,6 +16,7 @@ from typing import Any
 import boto3
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
+from tests.support.ports import free_ports
 
 PREFIX = Path(__file__).parents[2] / ".cache" / "seaweedfs"
 BUCKETS = ("genomes", "results", "public", "private")
@@ -31,7 +31,7 @@ class S3Server:
     def __init__(self, folder: Path, address: str, port: int = 0) -> None:
         self._folder, self._address = folder, address
         self.keys = _provide_keys(folder / "keys.json")
-        ports = iter(_find_free_ports(2 * len(SERVERS)))
+        ports = iter(free_ports(2 * len(SERVERS)))
         self._ports = {f"{name}.{kind}": next(ports) for name in SERVERS for kind in ("port", "port.grpc")}
         self.port = self._ports["s3.port"] = port or self._ports["s3.port"]
         self.url = f"http://{address}:{self.port}"
@@ -157,13 +157,3 @@ def _provide_keys(file: Path) -> dict[str, tuple[str, str]]:
         keys = {name: (secrets.token_hex(10).upper(), secrets.token_urlsafe(30)) for name in ACTIONS}
         file.write_text(json.dumps(keys))
     return {name: (key, secret) for name, (key, secret) in json.loads(file.read_text()).items()}
-
-
-def _find_free_ports(count: int) -> list[int]:
-    """Avoid the ports that the kernel gives to outgoing connections, which may take one during startup."""
-    ports: set[int] = set()
-    while len(ports) < count:
-        port = secrets.choice(range(20000, 32768))
-        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", port)):
-            ports.add(port)
-    return [*ports]
