@@ -28,6 +28,7 @@ from elasticluster.exceptions import (
     NodeNotFound,
     StateError,
 )
+from elasticluster.state.files import locate_inputs
 from elasticluster.state.memory import MemoryStore
 from elasticluster.state.sql import SqlStore
 from elasticluster.state.store import DiskStore
@@ -154,11 +155,13 @@ def test_delete_removes_all_cluster_files(store: ClusterStore) -> None:
     hosts.write_text("compute001 ssh-ed25519 AAAA\n")
     trace = Path(store.trace_path("slurm"))
     trace.write_text("{}\n")
+    inputs = locate_inputs(hosts.parent, "slurm")
+    (inputs / CLUSTER.uuid / "files").mkdir(parents=True)
     assert store.names() == ["slurm"]
     with store.lock("slurm"):
         store.delete("slurm")
     assert store.names() == []
-    kept = (hosts, trace, Path(key.public_path), Path(key.private_path))
+    kept = (hosts, trace, inputs, Path(key.public_path), Path(key.private_path))
     assert not [path for path in kept if path.exists()]
 
 

@@ -13,6 +13,7 @@ from tests.simulation.world import KILLED, create_world
 from elasticluster.archives._export import without_secrets
 from elasticluster.cluster._history.sanitize import find_secrets
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
+from elasticluster.repository import JsonRepository
 
 PACKAGES, USERS = "global_var_common_packages", "global_var_common_users"
 BAD = f"bwa,{TYPO}"
@@ -316,6 +317,16 @@ def test_failed_edit_that_removes_the_maximum_ends_autoscaling(lab):
     lab.template |= {PACKAGES: BAD, "compute_nodes_max": ""}
     assert lab.world.run("setup a").code
     assert not lab.scale()
+
+
+def test_copies_of_setup_files_are_deleted_with_the_record(lab):
+    playbook = lab.world.directory / "after.yml"
+    playbook.write_text("- hosts: all\n")
+    lab.world.config["setup/test"]["after"] = playbook
+    lab.start()
+    assert [*lab.world.storage().glob(".*.inputs")]
+    JsonRepository(str(lab.world.storage())).store.delete("a")  # as if `stop` were killed right after this
+    assert not [*lab.world.storage().glob(".*.inputs")]
 
 
 def test_copies_of_setup_files_are_limited_in_total(lab, monkeypatch):

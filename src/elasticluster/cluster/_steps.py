@@ -211,7 +211,6 @@ def stop_cluster(handle: Handle, *, force: bool, wait: bool) -> None:
             nodes = (without_instance(node.record) for node in handle.cluster.get_all_nodes())
             handle.adopt(replace(handle.record, nodes=tuple(nodes), ready=False, cloud_account=""))
             handle.amend(has_worked=False, waiting_edit=None, fallback=None, image_builds={})
-            WorkingFiles(handle).delete()
             _forget_autoscaler(handle)
             _clean_up(handle)
         if failures:

@@ -1,4 +1,4 @@
-"""Per-cluster key pairs, known-hosts files, traces and logs.
+"""Per-cluster key pairs, known-hosts files, traces, logs and copies of setup's inputs.
 
 Every store keeps these files on disk, because other programs need to read them.
 """
@@ -112,12 +112,20 @@ class ClusterFiles:
 
     def delete_files(self, name: str) -> None:
         """Delete a cluster's files, including temporary files from interrupted writes."""
+        import shutil
+
+        shutil.rmtree(locate_inputs(self.path, name), ignore_errors=True)
         self._discard(name, TRACE, LOG, KNOWN_HOSTS, KEY, f"{KEY}.pub", IMPORTED)
 
     def _discard(self, name: str, *suffixes: str) -> None:
         for suffix in suffixes:
             for path in (self.path / f".{name}{suffix}.new", self.file(name, suffix)):
                 remove(path)
+
+
+def locate_inputs(directory: Path, name: str) -> Path:
+    """Return the directory with the copies of the files that a cluster's setup reads."""
+    return directory / f".{check_cluster_name(name)}.inputs"
 
 
 def remove(path: Path) -> None:

@@ -20,6 +20,7 @@ from elasticluster.engine.operation import Context
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.naming import format_names
 from elasticluster.providers.registry import make_setup_provider
+from elasticluster.state.files import locate_inputs
 
 if TYPE_CHECKING:
     from elasticluster.cluster._handle import Handle
@@ -32,8 +33,9 @@ class WorkingFiles:
 
     def __init__(self, handle: Handle) -> None:
         self._handle = handle
-        self._directory = Path(handle.known_hosts_file).with_name(f".{handle.uuid}.inputs")
-        self._copies, self._marker = self._directory / "files", self._directory / "waiting"
+        self._directory = locate_inputs(Path(handle.known_hosts_file).parent, handle.name)
+        own = self._directory / handle.uuid  # an earlier cluster of this name may have left its own
+        self._copies, self._marker = own / "files", own / "waiting"
 
     def begin_setup(self) -> None:
         """Note that a setup is about to try edited files, if there are any."""
@@ -45,8 +47,8 @@ class WorkingFiles:
         """Replace the copies after a setup has succeeded. A failure to copy does not make that setup fail."""
         from elasticluster.cluster._managed.inputs import find_inputs
 
-        self.delete()
-        setup, partial = self._handle.settings.setup, self._directory / "partial"
+        self._delete()
+        setup, partial = self._handle.settings.setup, self._copies.with_name("partial")
         try:
             paths, total = find_inputs(setup).files if setup.type == "ansible" else (), 0
             for size, path in sorted((path.stat().st_size, path) for path in paths):
@@ -58,11 +60,8 @@ class WorkingFiles:
             if partial.exists():
                 partial.rename(self._copies)
         except (OSError, ConfigurationError) as error:
-            self.delete()
+            self._delete()
             self._handle.listener(Warned(f"Could not keep copies of the files that setup reads: {error}"))
-
-    def delete(self) -> None:
-        shutil.rmtree(self._directory, ignore_errors=True)
 
     def describe_waiting(self) -> str:
         """Return a warning if new nodes get the copies, and otherwise an empty string."""
@@ -86,6 +85,9 @@ class WorkingFiles:
         paths = {text: str(copy) for text, copy in copies.items() if copy.exists()}
         provider = handle.load_setup(make_setup_provider(relocate(setup, paths)))
         return replace(context, load_setup=lambda: provider)
+
+    def _delete(self) -> None:
+        shutil.rmtree(self._directory, ignore_errors=True)
 
     def _find_edited(self) -> Iterator[Path]:
         for copy in sorted(self._copies.rglob("*")):
