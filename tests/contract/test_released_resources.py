@@ -12,6 +12,7 @@ from tests.support.released.record import RELEASES, mark_slow
 from tests.support.released.resources import CREATE, OWNER, select
 
 from elasticluster.engine.ports import CloudProvider
+from elasticluster.engine.worker_images import is_worker_image
 
 pytestmark = pytest.mark.integration
 
@@ -31,6 +32,7 @@ def test_volume_and_image_from_earlier_release_are_found_and_deleted(
         (image,) = [found for found in provider.list_images() if found.tags.owner == OWNER]
         assert image.key == sample["image"]["key"]
         assert select(asdict(image.tags), *sample["image"]["tags"]) == sample["image"]["tags"]
+        assert is_worker_image(image) == (release in RELEASES[5:])
 
         provider.remove_volume(volume)
         assert not provider.remove_images([image.id])

@@ -1,10 +1,10 @@
 """Fixtures for isolated test users, with a check for leaked resources."""
 
 import time
-import uuid
 
 import docker
 import pytest
+from tests.support.e2e.nodes import open_gateway
 from tests.support.e2e.user import User
 
 from elasticluster.repository import JsonRepository
@@ -23,11 +23,8 @@ def engine():
 
 @pytest.fixture(scope="module")
 def gateway(engine):
-    """Yield a host address that containers on any network can reach."""
-    network = engine.networks.create(f"test-{uuid.uuid4().hex[:8]}", driver="bridge")
-    network.reload()
-    yield network.attrs["IPAM"]["Config"][0]["Gateway"]
-    network.remove()
+    with open_gateway(engine) as address:
+        yield address
 
 
 @pytest.fixture(scope="session")

@@ -74,7 +74,7 @@ GROUPS = [
     ("openstack", _OPENSTACK),
     ("ssh", _select_e2e("existing_hosts")),
     ("docker", [*_select_e2e("docker*"), "param:cloud=docker"]),
-    ("volumes", [*_select_e2e("volume*", "storage", "backups"), *_LOOP_DEVICES]),
+    ("volumes", [*_select_e2e("volume*", "storage", "*backups"), *_LOOP_DEVICES]),
     ("openssh", _OPENSSH),
     ("terminal", ["scenario/test_keyboard.py", "fixture:offered"]),
     ("ansible", ["contract/playbooks/*", "contract/setup/*"]),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import uuid
 from collections.abc import Iterator
 from typing import Any
 
@@ -14,6 +15,17 @@ def container(engine: DockerClient, user: Any, node: str) -> Any:
     labels = [f"elasticluster.uuid={user.uuids()[0]}", f"elasticluster.node={node}"]
     (found,) = engine.containers.list(all=True, filters={"label": labels})
     return found
+
+
+@contextlib.contextmanager
+def open_gateway(engine: DockerClient) -> Iterator[str]:
+    """Yield a host address that containers on any network can reach."""
+    network = engine.networks.create(f"test-{uuid.uuid4().hex[:8]}", driver="bridge")
+    try:
+        network.reload()
+        yield network.attrs["IPAM"]["Config"][0]["Gateway"]
+    finally:
+        network.remove()
 
 
 @contextlib.contextmanager

@@ -20,6 +20,7 @@ from tests.support.providers.orders import Orders
 from tests.support.released.on_clouds import tagged, texts
 
 from elasticluster.model import ImageRequest, VolumeSpec
+from elasticluster.naming import name_builder
 
 OWNER = "user@laptop/0123abcd"
 VOLUME = VolumeSpec.parse("released:1:/data")
@@ -119,7 +120,7 @@ CREATE = {"docker": create_docker, "ec2": create_ec2, "google": create_google, "
 
 
 def record(name: str) -> Sample:
-    """Create a volume and an image; return them as the cloud stores them and as the provider lists them."""
+    """Create a volume and a worker image; return them as the cloud stores and the provider lists them."""
     with CLOUDS[name]() as cloud, tempfile.TemporaryDirectory() as keys, contextlib.ExitStack() as cleanup:
         provider, orders = cloud.provider(), Orders(cloud, Path(keys))
         afterwards = cleanup.enter_context(contextlib.ExitStack())
@@ -131,7 +132,7 @@ def record(name: str) -> Sample:
         if name == "docker":
             afterwards.callback(provider.remove_volume, replace(volume, instance=""))
         provider.mark_volume(volume, "formatted")
-        tags = replace(order.request.tags, owner=OWNER, node="", batch="")
+        tags = replace(order.request.tags, owner=OWNER, node=name_builder(1), batch="")
         order.wait_for_host_keys(provider, [instance.id])
         assert not provider.capture_instances([ImageRequest(instance_id=instance.id, key="0123", tags=tags)])
         (volume,) = [found for found in provider.list_volumes() if found.id == volume.id]
