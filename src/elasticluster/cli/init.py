@@ -125,6 +125,11 @@ class Init(Command):
             say(note)
         if self._guests.accounts:
             print(summarize_guests(self._template, self._guests))
+        if self._teacher:
+            handout = self.line("handout", self._template, self._teacher)
+            print(
+                f"Your JupyterHub account is `{self._teacher}`. To get its password after the start: {handout}"
+            )
         is_free = get_capabilities(ComponentRef(type=provider)).billed is False
         cost = "" if is_free else ", which incurs charges"
         print(f"To change a setting: {self.line('config', 'set', self._template, 'KEY=VALUE')}")
@@ -212,6 +217,7 @@ class Init(Command):
 
         generator = TemplateGenerator(provider, discovery, self.params.system, self.params.max_workers or 0)
         text = format_template(self._template, generator.generate(self._template))
+        self._teacher = generator.teacher
         with (
             tempfile.TemporaryDirectory(prefix="elasticluster-") as directory,
             _replace_in_warnings(directory, str(self._path.parent)),

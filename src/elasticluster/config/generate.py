@@ -14,6 +14,7 @@ from pkgutil import resolve_name
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.config.assignments import Assignment
+from elasticluster.config.classes import HUB, TEACHERS, plan_teacher
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import read_bundled
 from elasticluster.config.layout import Layout, check_kind_exists
@@ -67,6 +68,7 @@ _KEY_COMMENTS = {
     "compute_nodes_max": "The autoscaler adds workers for queued jobs, up to this number.",
     "bake_workers": "Workers boot from an image that `start` builds and `stop` deletes.",
     "hosts": "Nodes take these hosts in order.",
+    f"frontend_var_{TEACHERS}": "They can open the students' servers, where a page runs with their rights.",
 }
 
 
@@ -134,10 +136,14 @@ class TemplateGenerator:
     """Generates a template for a cloud, based on the bundled template named by `system`.
 
     With `max_workers`, the template is elastic, and has a managed autoscaler if the account allows one.
+
+    Attributes:
+        teacher: the account that :meth:`generate` has added for a class's teacher, if any.
     """
 
     def __init__(self, provider: str, discovery: Discovery, system: str, max_workers: int = 0) -> None:
         self._provider_name, self._discovery = provider, discovery
+        self.teacher = ""
         bundled = _read_system(system)
         template = bundled.template(system)
         self._elastic, self._max_workers = bool(max_workers or template.elastic), max_workers
@@ -167,6 +173,7 @@ class TemplateGenerator:
         chosen |= self._choose_for_hosts() if discovery.existing_hosts else self._choose_for_instances(name)
         if not re.fullmatch(r"\w[\w.@-]*", user := chosen["image_user"], re.ASCII):
             raise UsageError(f"Invalid login user {user!r}.", hint="Pass a Unix user name with `--user`.")
+        chosen |= self._choose_teacher(chosen)
         self._check_values(chosen)
         discovery.notes += self._list_likely_mistakes(chosen)
         discovery.frontend |= self._frontend_section
@@ -182,6 +189,16 @@ class TemplateGenerator:
             section = f"cluster/{name}/{kind}" if kind else f"{self._get_section_type(key)}/{name}"
             sections.setdefault(section, {})[key] = value
         return sections
+
+    def _choose_teacher(self, chosen: Mapping[str, str]) -> dict[str, str]:
+        """Return the settings for a teacher's account, because a hub with guests admits nobody with sudo."""
+        variables = self._setup.environment["frontend"]
+        is_class = HUB in self._setup.groups["frontend"] and count_guests(variables)
+        if not is_class or TEACHERS in variables:
+            return {}
+        logins = [value for name, value in chosen.items() if name.rpartition(".")[2] == "image_user"]
+        self.teacher, settings = plan_teacher(chosen, variables, logins)
+        return settings
 
     def _list_likely_mistakes(self, chosen: Mapping[str, str]) -> Iterator[str]:
         for_kinds = {name: value for name, value in chosen.items() if "." in name}
