@@ -127,9 +127,7 @@ class Init(Command):
             print(summarize_guests(self._template, self._guests))
         if self._teacher:
             handout = self.line("handout", self._template, self._teacher)
-            print(
-                f"Your JupyterHub account is `{self._teacher}`. To get its password after the start: {handout}"
-            )
+            print(f"Your JupyterHub account is `{self._teacher}`. To get its password later: {handout}")
         is_free = get_capabilities(ComponentRef(type=provider)).billed is False
         cost = "" if is_free else ", which incurs charges"
         print(f"To change a setting: {self.line('config', 'set', self._template, 'KEY=VALUE')}")
