@@ -536,6 +536,19 @@ class RunRecord:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class KeptFiles:
+    """The files in ``/home`` that a failed ``with`` block has left behind.
+
+    Attributes:
+        since: every file that has changed since this time counts, in seconds since the epoch.
+        paths: the older files that count.
+    """
+
+    since: float
+    paths: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Interval:
     """Time in which an instance may have run at the rate `hourly`, in seconds since the epoch.
 
@@ -704,6 +717,7 @@ class ClusterRecord(_NodeIndex):
         backup: None if the template has never had backups.
         bake_workers: whether the cluster builds its own image for each elastic kind.
         image_builds: an entry for each kind that has ever had a builder, and so may have an image.
+        kept_files: set if the cluster exists only because the ``with`` block that created it has failed.
     """
 
     uuid: str
@@ -753,6 +767,7 @@ class ClusterRecord(_NodeIndex):
     backup: BackupTarget | None = None
     bake_workers: bool = False
     image_builds: Mapping[str, ImageBuild] = field(default_factory=dict)
+    kept_files: KeptFiles | None = None
 
     @property
     def paused(self) -> bool:

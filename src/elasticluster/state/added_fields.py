@@ -88,15 +88,20 @@ def _find_flush_time(cluster: dict[str, Json], node: dict[str, Json]) -> Json:
     return uptime.get("settled") or 1  # if the time is unknown, anything but "never"
 
 
+def _list_version_10(cluster: dict[str, Json]) -> _Additions:
+    yield cluster, {"kept_files": None}
+
+
 ADDITIONS: dict[int, Callable[[dict[str, Json]], _Additions]] = {
     6: _list_version_6,
     7: _list_version_7,
     8: _list_version_8,
     9: _list_version_9,
+    10: _list_version_10,
 }
 
-OPEN_VERSION = 9
-"""The version that may still gain fields, so that a record of this version may lack some."""
+FIRST_OPEN_VERSION = 9
+"""This version and later ones gain fields until they are released, so a record may lack some."""
 
 
 def add_fields(version: int, cluster: dict[str, Json]) -> dict[str, Json]:

@@ -2,7 +2,7 @@
 
 A document has the form ``{"version": N, "cluster": {…}}``, with one key per record field. Decoding rejects
 missing, unknown and mistyped fields, so that no data is silently lost. Adding, removing or changing a field
-requires a new entry in :data:`MIGRATIONS`, except that :data:`.OPEN_VERSION` can still gain fields.
+requires a new entry in :data:`MIGRATIONS`, except that an unreleased version can still gain fields.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from elasticluster._util.decoding import TYPE_NAMES, Decoders, WrongTypeError
 from elasticluster.exceptions import StateError
 from elasticluster.model import ClusterRecord, Interval, Json, KindHistory, RunRecord, VolumeSpec
 from elasticluster.naming import printable
-from elasticluster.state.added_fields import ADDITIONS, OPEN_VERSION, add_fields, remove_fields
+from elasticluster.state.added_fields import ADDITIONS, FIRST_OPEN_VERSION, add_fields, remove_fields
 
 Migration: TypeAlias = Callable[[dict[str, Json]], dict[str, Json]]
 """Upgrades the ``cluster`` object of a document by one version."""
@@ -147,7 +147,7 @@ def encode(cluster: ClusterRecord, version: int = CURRENT_VERSION) -> dict[str, 
 def decode(document: Json, source: str) -> ClusterRecord:
     version = read_version(document, source)
     cluster = document.get("cluster")
-    first = version - 2 if version == OPEN_VERSION else version - 1  # its own migration can be repeated
+    first = version - 2 if version >= FIRST_OPEN_VERSION else version - 1  # repeat its own migration
     try:
         for migrate in MIGRATIONS[first:] if isinstance(cluster, dict) else ():
             cluster = migrate(cluster)

@@ -5,17 +5,17 @@ test_migrate_continues_past_corrupt_file_and_exits_nonzero:
 
   '
 test_migrate_previews_and_then_converts_clusters:
-- 'Cluster `paused` would be converted: paused.json, ElastiCluster 1.x format -> paused.json, version 9. The old file would be kept as paused.json.original.
+- 'Cluster `paused` would be converted: paused.json, ElastiCluster 1.x format -> paused.json, version 10. The old file would be kept as paused.json.original.
 
-  Cluster `slurm` would be converted: slurm.yaml, ElastiCluster 1.x format -> slurm.json, version 9. The old file would be kept as slurm.yaml.original.
+  Cluster `slurm` would be converted: slurm.yaml, ElastiCluster 1.x format -> slurm.json, version 10. The old file would be kept as slurm.yaml.original.
 
   '
 - …is kept as slurm.yaml.original.…
-- 'Cluster `slurm` is up to date: slurm.json, version 9.
+- 'Cluster `slurm` is up to date: slurm.json, version 10.
 
   '
 test_migrate_uses_configured_storage_type:
-- 'Cluster `slurm` was converted: slurm.json, version 1 -> slurm.yaml, version 9.
+- 'Cluster `slurm` was converted: slurm.json, version 1 -> slurm.yaml, version 10.
 
   '
 test_stopping_legacy_cluster_without_template_fails_with_hint:

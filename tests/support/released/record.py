@@ -23,7 +23,7 @@ from tests.support.released.interface import INVENTORIES, api
 
 INPUTS = Path(__file__).parent
 RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5", "93bb03a7")
-PREVIOUS = "f51eb8a5"  # the release that most users upgrade from
+PREVIOUS = "93bb03a7"  # the release that most users upgrade from
 
 
 def mark_slow(releases, in_ci=(PREVIOUS,)):

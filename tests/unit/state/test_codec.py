@@ -197,7 +197,7 @@ def test_store_imports_no_heavy_libraries() -> None:
 
 def test_record_of_the_open_version_may_lack_a_field_that_was_added_later() -> None:
     stored = with_value("has_worked", value=True)
-    del stored["cluster"]["fallback"]
+    del stored["cluster"]["kept_files"]
     assert decode(stored, "stored") == replace(CLUSTER, has_worked=True)
 
 

@@ -77,7 +77,7 @@ test_malformed_version_is_reported[2.0-a number]:
 test_missing_and_unknown_attributes_are_reported:
 - '/s/slurm.json is corrupt: cluster.nodes[0].spec: missing: kind; unknown: ram.'
 test_newer_format_version_is_rejected:
-- '/s/slurm.json was written by a newer version of ElastiCluster (state version 99; the latest supported is 9).
+- '/s/slurm.json was written by a newer version of ElastiCluster (state version 99; the latest supported is 10).
 
   Upgrade ElastiCluster to manage this cluster.'
 test_non_json_values_are_rejected[extra0-problem0]:

@@ -29,8 +29,8 @@ test_full_disk_is_reported_without_data_loss:
 test_held_lock_raises_cluster_locked_even_if_the_lock_file_is_empty:
 - Cluster `slurm` is locked by an unknown process.
 test_newer_version_is_neither_read_nor_overwritten:
-- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 9).
-- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 9).
-- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 9).
+- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 10).
+- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 10).
+- … was written by a newer version of ElastiCluster (state version 99; the latest supported is 10).
 test_unreadable_file_is_reported:
 - 'Cannot read …: Is a directory.'
