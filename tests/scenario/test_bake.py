@@ -19,7 +19,7 @@ from elasticluster.exceptions import (
     QuotaError,
     UnsupportedError,
 )
-from elasticluster.model import ElasticKind, Failure, Layer, NodeSpec, Verdict, VolumeSpec
+from elasticluster.model import ElasticKind, Failure, Layer, Limits, NodeSpec, Timers, Verdict, VolumeSpec
 
 FRONTEND = NodeSpec(kind="frontend", image_id="debian-13", image_user="debian", flavor="1cpu-1ram")
 COMPUTE = replace(FRONTEND, kind="compute", image_userdata="echo hello")
@@ -102,6 +102,17 @@ def test_temporary_instances_are_recorded_during_a_bake(world, baking):
     world.setup.meanwhile = look
     bake_images(baking, world.tools, SPECS)
     assert len(world.setup.jobs) == 1
+
+
+def test_builders_power_off_by_themselves_with_a_timer_that_is_not_on_their_disks(world, baking, monkeypatch):
+    requests, create = [], world.cloud.create_instances
+    monkeypatch.setattr(world.cloud, "create_instances", lambda item: requests.append(item) or create(item))
+    bake_images(replace(baking, limits=Limits(lifetime=60), timers=Timers(expires=1)), world.tools, SPECS)
+    assert len(requests) == 2
+    for request in requests:
+        script = request.spec.image_userdata
+        assert ("systemd-run" in script, "install.sh" in script) == (True, False)
+        assert int(script.split()[-1]) == pytest.approx(world.tools.wall_time() + 4 * 3600, abs=600)
 
 
 def test_bake_uses_no_secrets(world, baking):

@@ -15,7 +15,16 @@ from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.stop import stop_cluster
 from elasticluster.exceptions import CloudProviderError
-from elasticluster.model import ClusterRecord, Failure, ImageRequest, Layer, Limits, NodeRecord, NodeSpec
+from elasticluster.model import (
+    ClusterRecord,
+    Failure,
+    ImageRequest,
+    Layer,
+    Limits,
+    NodeRecord,
+    NodeSpec,
+    Timers,
+)
 from elasticluster.naming import NodeNamingPolicy
 
 _NETWORK_KEYS = ("request_floating_ip", "floating_network_id", "network_ids", "subnetwork")
@@ -68,7 +77,8 @@ def plan_builders(cluster: ClusterRecord, context: Context, recipes: Sequence[Re
         nodes=nodes,
         min_nodes=dict.fromkeys(kinds, 0),
         elastic={},
-        limits=Limits(),  # a timer must not end up in the image
+        limits=Limits(),  # builders have a timer of their own
+        timers=Timers(),
         volumes=(),
         bake=True,
     )

@@ -20,17 +20,23 @@ from elasticluster.engine.images.cache import apply_cached_images
 from elasticluster.engine.images.selection import describe_worker_base
 from elasticluster.engine.launch.connect import boot, connect
 from elasticluster.engine.launch.create import build_requests, create
-from elasticluster.engine.limits.userdata import prepend_command
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import Batch, find_instance_ids
 from elasticluster.engine.ports import Clock, ClusterStore, EventLog
 from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.worker_images import needs_builder_until_ready
 from elasticluster.exceptions import ClusterError, ElastiClusterError
-from elasticluster.model import ClusterRecord, ImageRequest, Json, KeyPair, Layer, NodeRecord, NodeState
+from elasticluster.model import (
+    ClusterRecord,
+    ImageRequest,
+    Json,
+    KeyPair,
+    Layer,
+    NodeRecord,
+    NodeState,
+    Timers,
+)
 
-# A transient unit, unlike the nodes' timer, leaves nothing on the disk that could end up in the image.
-_POWER_OFF = 'systemd-run --no-block /bin/sh -c "sleep $(($1 - $(date +%s))); systemctl poweroff"'
 _WORKERS_MAY_FAIL = "\nWorkers run the same tasks, so they may fail too, unless the cause was temporary."
 
 
@@ -89,10 +95,8 @@ class Builder:
         self.hardware: Mapping[str, Json] = {}
         self._parent, self._recipe, self._cancelled = parent, recipe, threading.Event()
         self._store = _Store(context.store.key_pair(cluster))
-        timer = prepend_command("", ["/bin/sh", "-c", _POWER_OFF, "power-off", f"{deadline:.0f}"])
-        spec = replace(prepare_builder_spec(recipe.spec), image_userdata=timer)
-        (request,) = build_requests(cluster, [Batch(spec=spec, names=(name,))], self._store.key)
-        self._request = replace(request, timer_script=timer)
+        spec = replace(prepare_builder_spec(recipe.spec), image_userdata="")
+        (self._request,) = build_requests(cluster, [Batch(spec=spec, names=(name,))], self._store.key)
         record = ClusterRecord(
             uuid=cluster.uuid,
             name=cluster.name,
@@ -105,6 +109,7 @@ class Builder:
             start_timeout=cluster.start_timeout,
             kinds=(self.kind,),
             nodes=(NodeRecord(name=name, spec=spec),),
+            timers=Timers(expires=deadline),
             bake=True,
         )
         own_context = replace(

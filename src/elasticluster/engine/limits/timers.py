@@ -29,6 +29,9 @@ PORT = 288
 _SCRIPTS = NODE_PROGRAMS / "limits"
 _SETUP_SECONDS = 1800  # how long an interrupted setup keeps an idle cluster on
 _CONTAINER_SERVER_DELAY = WORKER_DELAY + 30  # no NFS, but the workers must learn that the cluster is idle
+_BUILDER_SECONDS = 4 * 3600  # how long an image builder may run, unless its record has a deadline
+# A transient unit, unlike the nodes' timer, leaves nothing on the disk that could end up in the image.
+_BUILDER_TIMER = 'systemd-run --no-block /bin/sh -c "sleep $(($1 - $(date +%s))); systemctl poweroff"'
 _TIMEOUT = 120
 _READ_TIMEOUT = 30
 _MAX_LOGINS = 64
@@ -38,8 +41,12 @@ _MAX_PROXIES = 8  # sshd on a jump host drops logins beyond ten at once
 def list_boot_commands(cluster: ClusterRecord, now: float) -> list[list[str]]:
     """Return the user data command that installs the power-off timer, if the cluster has limits.
 
-    This way, the limits also apply to nodes that are never reached over SSH.
+    This way, the limits also apply to nodes that are never reached over SSH. Image builders always get a
+    timer, because the command that would destroy them can be killed.
     """
+    if cluster.bake:
+        deadline = cluster.timers.expires or now + _BUILDER_SECONDS
+        return [["/bin/sh", "-c", _BUILDER_TIMER, "power-off", f"{deadline:.0f}"]]
     if not has_limits(cluster):
         return []
     deadlines = _format_deadlines(cluster, now)
