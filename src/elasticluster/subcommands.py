@@ -8,8 +8,9 @@ from elasticluster.cli.lists import ListNodes, ListTemplates
 from elasticluster.cli.orphans import Adopt, Gc
 from elasticluster.cli.remote import SftpFrontend, SshFrontend
 from elasticluster.cli.resize import RemoveNode, Resize
+from elasticluster.cli.resume import Resume
 from elasticluster.cli.start import SetupCluster, Start
-from elasticluster.cli.stop import Pause, Resume, Stop
+from elasticluster.cli.stop import Pause, Stop
 
 ResizeCluster = Resize
 """Legacy alias of :class:`Resize`."""

@@ -23,7 +23,7 @@ GROUPS = {
     "start and stop": (
         Entry("start", "start:Start", "Create a cluster from a template."),
         Entry("pause", "stop:Pause", "Shut down a cluster's instances and keep their disks."),
-        Entry("resume", "stop:Resume", "Restart a paused cluster."),
+        Entry("resume", "resume:Resume", "Restart a paused cluster."),
         Entry("stop", "stop:Stop", "Destroy a cluster and the data on its nodes."),
     ),
     "use a cluster": (

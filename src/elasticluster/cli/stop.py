@@ -1,27 +1,15 @@
-"""The ``stop``, ``pause`` and ``resume`` commands."""
+"""The ``stop`` and ``pause`` commands."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
-from elasticluster.cli.autoscale import print_autoscaler
 from elasticluster.cli.backups import describe_last_backup, print_backup
 from elasticluster.cli.command import Command, read_answer, say
-from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
-from elasticluster.cli.hosts import add_yes_option, format_release
+from elasticluster.cli.hosts import format_release
 from elasticluster.cli.limits import format_spent
-from elasticluster.cli.overrides import add_set_option, read_set_options
 from elasticluster.cli.run import print_unfinished_runs
-from elasticluster.cli.start import (
-    add_start_options,
-    build_options,
-    print_summary,
-    print_verdict,
-    show_applying,
-    show_planning,
-)
-from elasticluster.model import Verdict
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
@@ -183,47 +171,3 @@ class Pause(Command):
         return (
             f"To pause the rest: {self.line('pause', name)}\nTo resume instead: {self.line('resume', name)}"
         )
-
-
-class Resume(Command):
-    name = "resume"
-    description = (
-        "Restart the instances of a paused cluster, configure them and verify that each node works. "
-        "Arguments after `--` are passed to ansible-playbook."
-    )
-    example = "elasticluster resume slurm"
-    changes_cluster = True
-    takes_rest = True
-
-    def add_arguments(self, parser: Any) -> None:
-        parser.add_argument("cluster", help="Name of a paused cluster.")
-        parser.add_argument(
-            "--lifetime",
-            metavar="DURATION",
-            help="Power off after this time, such as 4h (default: renew only an expired lifetime).",
-        )
-        add_set_option(parser)
-        add_start_options(parser)
-        add_yes_option(parser, "flavors")
-
-    def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._workflows import bring_up
-
-        cluster = self.load(self.params.cluster)
-        workflow = bring_up.Resume(
-            Handle.of(cluster), build_options(self.params), lifetime=self.params.lifetime
-        )
-        workflow.override(read_set_options(self.params))
-        confirm_flavor_changes(self, workflow)
-        plan = show_planning(self, workflow)
-        report = show_applying(self, workflow, lambda: workflow.apply(plan))
-        if report.verdict is not Verdict.NOT_READY:
-            print_summary(self, cluster)
-            print_autoscaler(self, cluster)
-        return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
-
-    def how_to_go_on(self) -> str:
-        if self.params.set:
-            return super().how_to_go_on()
-        return f"To continue: {self.line('resume', self.params.cluster)}"

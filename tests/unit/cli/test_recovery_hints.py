@@ -9,8 +9,9 @@ from tests.support.snapshots import Snapshot
 
 from elasticluster.cli.bake import Bake
 from elasticluster.cli.resize import RemoveNode, Resize
+from elasticluster.cli.resume import Resume
 from elasticluster.cli.start import Start
-from elasticluster.cli.stop import Pause, Resume, Stop
+from elasticluster.cli.stop import Pause, Stop
 from elasticluster.cluster import Cluster
 from elasticluster.exceptions import ConfirmationRefused
 from elasticluster.model import NodeState
