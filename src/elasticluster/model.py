@@ -342,6 +342,25 @@ class BackupTarget:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PauseBackup:
+    """The outcome of the backup before a pause. Times are in seconds since the epoch.
+
+    Attributes:
+        paused: when the pause had stopped the node that makes the backups.
+        began: when the backup began; None if it has failed.
+        id: the backup's ID, or an empty string.
+        error: why it has failed, or an empty string.
+        doubt: why it may lack the last changes, or an empty string.
+    """
+
+    paused: float = 0.0
+    began: float | None = None
+    id: str = ""
+    error: str = ""
+    doubt: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Limits:
     """Configured spending limits. Durations are in seconds, and None means unlimited.
 
@@ -715,6 +734,7 @@ class ClusterRecord(_NodeIndex):
         waiting_edit: the latest edit, if the record has the last settings that worked in its place.
         fallback: None once every node kind has been set up with the record's settings.
         backup: None if the template has never had backups.
+        pause_backup: the backup before this client's last pause that tried to make one.
         bake_workers: whether the cluster builds its own image for each elastic kind.
         image_builds: an entry for each kind that has ever had a builder, and so may have an image.
         kept_files: set if the cluster exists only because the ``with`` block that created it has failed.
@@ -765,6 +785,7 @@ class ClusterRecord(_NodeIndex):
     waiting_edit: WaitingEdit | None = None
     fallback: Fallback | None = None
     backup: BackupTarget | None = None
+    pause_backup: PauseBackup | None = None
     bake_workers: bool = False
     image_builds: Mapping[str, ImageBuild] = field(default_factory=dict)
     kept_files: KeptFiles | None = None
