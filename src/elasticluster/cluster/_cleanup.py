@@ -33,7 +33,7 @@ from elasticluster.engine.storage.checks import describe_scratch_loss
 from elasticluster.engine.storage.scratch import is_temporary
 from elasticluster.engine.storage.uploads import UPLOAD_SECONDS
 from elasticluster.engine.wait import SystemClock, wait_until
-from elasticluster.exceptions import ElastiClusterError, LimitError, ReadinessError
+from elasticluster.exceptions import BackupError, ElastiClusterError, LimitError, ReadinessError
 from elasticluster.model import ClusterRecord
 from elasticluster.naming import format_names, printable
 
@@ -173,13 +173,13 @@ def keep(handle: Handle, losses: Losses, *, pause: bool = True) -> list[str]:
     obstacle = _explain_running(handle, losses) if pause else ""
     if pause and not obstacle:
         try:
-            handle.cluster.pause_nodes([node.name for node in handle.cluster.get_all_nodes()])
+            problems = _pause(handle)
         except ElastiClusterError as error:
             handle.reload()
             obstacle = f"Could not pause it: {error.message.rstrip('.')}."
         else:
             ended = ["Pausing it ended any running jobs."] if losses.jobs.description else []
-            return [*ended, *describe_scratch_loss(record, provider), paused]
+            return [*problems, *ended, *describe_scratch_loss(record, provider), paused]
     return [*filter(None, [obstacle]), *guard_against_limits(handle, losses), cost]
 
 
@@ -210,6 +210,15 @@ def can_pause(handle: Handle) -> bool:
     return not record.uses_existing_hosts and not describe_unsafe_power_off(
         limited, context.provider, context.setup
     )
+
+
+def _pause(handle: Handle) -> list[str]:
+    """Pause the cluster, and return a sentence if its backup has failed."""
+    try:
+        handle.cluster.pause_nodes([node.name for node in handle.cluster.get_all_nodes()])
+    except BackupError as error:
+        return [error.message]
+    return []
 
 
 def _apply_suspension(operation: Operation) -> str:

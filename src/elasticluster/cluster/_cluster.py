@@ -640,10 +640,17 @@ class Cluster(DictAccessMixin):
             Resize(self._handle, request).run(change_hosts=change_hosts)
             reject_down_nodes(self.record, {*(counts or {}), *kinds} - {*request.remove})
 
-    def pause(self) -> None:
-        """Stop all instances and keep their disks, so that :meth:`resume` can start them again."""
+    def pause(self, *, backup: bool = True) -> None:
+        """Stop all instances and keep their disks, so that :meth:`resume` can start them again.
+
+        Args:
+            backup: make a backup first, if the cluster has a ``backup`` location.
+
+        Raises:
+            BackupError: the backup has failed. The cluster is paused all the same.
+        """
         with self._handle.lock(Wait.for_shutdown()):  # an autoscaler may still be adding nodes
-            self.pause_nodes([node.name for node in self.get_all_nodes()])
+            self.pause_nodes([node.name for node in self.get_all_nodes()], backup=backup)
 
     def resume(
         self,
@@ -712,8 +719,6 @@ class Cluster(DictAccessMixin):
     def back_up(self) -> BackupStatus:
         """Back up ``/home`` and the volumes now, and wait for that.
 
-        :meth:`stop` makes no final backup, so call this before it.
-
         Raises:
             ConfigurationError: the cluster has no ``backup`` location.
             ReadinessError: the node that serves ``/home`` is paused or unreachable.
@@ -742,17 +747,22 @@ class Cluster(DictAccessMixin):
         """
         return _backups.restore(self._handle, paths, backup=backup, to=to, overwrite=overwrite)
 
-    def stop(self, force: bool = False, wait: bool = False) -> None:  # noqa: FBT001, FBT002 - documented
+    def stop(self, force: bool = False, wait: bool = False, *, backup: bool | None = None) -> None:  # noqa: FBT001, FBT002 - documented
         """Destroy all instances and shared resources, and delete the cluster's record.
 
+        A cluster that has a ``backup`` location makes a final backup first.
+
         Args:
-            force: delete the record even if some instances could not be destroyed.
+            force: continue if the final backup fails, and delete the record even if instances remain.
             wait: block until the cloud no longer lists the instances.
+            backup: False skips the final backup. True requires one, even with `force`.
 
         Raises:
+            BackupError: the final backup has failed, or a paused cluster may have changes that are in no
+                backup. The cluster is left paused.
             ClusterError: some resources may remain. The record is kept unless `force` is set.
         """
-        _steps.stop_cluster(self._handle, force=force, wait=wait)
+        _steps.stop_cluster(self._handle, force=force, wait=wait, backup=backup)
 
     def __enter__(self) -> Self:
         """Destroy the cluster at the end of the block, if this object created it.
@@ -976,9 +986,9 @@ class Cluster(DictAccessMixin):
         """Destroy the named nodes' instances without removing the nodes from the cluster."""
         _steps.destroy(self._handle, names, wait=wait)
 
-    def pause_nodes(self, names: Collection[str]) -> None:
-        """Stop the named nodes' instances, keeping their disks."""
-        _steps.pause_nodes(self._handle, names)
+    def pause_nodes(self, names: Collection[str], *, backup: bool = True) -> None:
+        """Stop the named nodes' instances, keeping their disks. `backup` is as for :meth:`pause`."""
+        _steps.pause_nodes(self._handle, names, backup=backup)
 
     def update(self) -> None:
         """Refresh all node addresses with a single cloud query."""

@@ -18,7 +18,7 @@ from elasticluster.cluster._cleanup import (
 )
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.engine.storage.scratch import is_below, is_temporary, list_scratch_mounts
-from elasticluster.exceptions import ClusterNotFound
+from elasticluster.exceptions import BackupError, ClusterNotFound
 from elasticluster.model import ClusterRecord
 
 
@@ -35,6 +35,10 @@ def leave(handle: Handle, error: BaseException | None) -> str:
     block = handle.block
     try:
         return _end(handle, block) if block.exit() else ""
+    except BackupError as failure:  # it says what has become of the cluster
+        if error is None:
+            raise
+        return str(failure)
     except BaseException as failure:
         warning = f"Cluster '{handle.name}' may still be running.\n{suggest_next_steps(handle.record, block)}"
         if error is None or not isinstance(failure, Exception):
