@@ -862,8 +862,8 @@ class Cluster(DictAccessMixin):
         Args:
             source: a local path or shell pattern, or a list of them. A string that ends in ``/`` selects a
                 directory's contents.
-            destination: a directory or a file's new name, relative to the home directory. For a pattern, it
-                is always a directory.
+            destination: a directory or a file's new name, relative to the home directory. For a pattern or
+                a list, it is always a directory.
             exclude: patterns in ``.gitignore`` syntax for the files to skip.
             node: a node's name or kind; the frontend by default.
             sudo: access the node's files as root, who then owns the uploaded files.
@@ -910,7 +910,7 @@ class Cluster(DictAccessMixin):
         *,
         exclude: str | Sequence[str] = (),
     ) -> GuestCopy:
-        """Copy each guest's files into ``destination/GUEST``, as ``cp --each-guest`` does.
+        """Copy each guest's files into ``destination/GUEST``, replacing nothing, like ``cp --each-guest``.
 
         Raises:
             ElastiClusterError: no guest has such files, or the copy failed for some guests.
