@@ -366,7 +366,9 @@ class Limits:
 
     Attributes:
         hourly_costs: the price of one node by kind, in the same unit as `budget`.
-        default_idle: whether `pause_when_idle` is the default that `run` sets, and not the user's.
+        default_idle: whether `pause_when_idle` is the default limit, which yields to the files that a pause
+            would erase. `run` sets it, and so does ``pause_when_idle=auto``.
+        idle_mode: the word that the template has for ``pause_when_idle``, if that is not a duration.
     """
 
     lifetime: float | None = None
@@ -374,6 +376,7 @@ class Limits:
     budget: float | None = None
     hourly_costs: Mapping[str, float] = field(default_factory=dict)
     default_idle: bool = False
+    idle_mode: Literal["", "auto", "never"] = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
