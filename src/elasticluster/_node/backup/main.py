@@ -2,7 +2,8 @@
 """The program that setup installs on the node that serves /home. It runs as root.
 
 ``install``   read the settings from standard input, and print ``changed`` if they are new
-``check``     start the service if a backup is due
+``check``     start the service if a backup is due, or else clean
+``clean``     delete what interrupted restores have left
 ``run``       make a backup; this is the service
 ``now``       start the service, wait for it, and print the status
 ``status``    print the outcome of the last backup
@@ -26,7 +27,7 @@ from elasticluster._node.backup.repository import (
     open_repository,
     write_file,
 )
-from elasticluster._node.backup.restore import restore
+from elasticluster._node.backup.restore import delete_leftovers, restore
 from elasticluster._node.backup.schedule import (
     History,
     is_due,
@@ -53,6 +54,7 @@ def install(request: dict[str, Any]) -> None:
     old = load_settings()
     decoded = {name: unquote(request[name]) for name in ("path", "notify_url")}
     new = Settings(**{**request, **decoded, "key": request["key"] or (old.key if old else {})})
+    delete_leftovers(new)
     if new == old:
         return
     if not new.key:
@@ -116,6 +118,10 @@ def main(verb: str) -> None:
     elif verb == "check":
         if is_due(load_history(), time.time()):
             output("systemctl", "start", "--no-block", SERVICE)
+        else:  # the service does this first
+            delete_leftovers(settings)
+    elif verb == "clean":
+        delete_leftovers(settings)
     elif verb == "restore":
         report(**restore(settings, json.load(sys.stdin)))
     else:

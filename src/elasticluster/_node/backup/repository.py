@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import re
+import shutil
 import socket
 import subprocess
 import tempfile
@@ -25,11 +26,17 @@ from elasticluster.playbooks.roles.elasticluster_storage.files.buckets import (
 
 SETTINGS = Path("/etc/elasticluster/backup/settings.json")
 STATE = Path("/var/lib/elasticluster-backup")
+SPARE_STATE = Path("/run/elasticluster-backup")  # for the files that a full disk has no room for
 CACHE = Path("/var/cache/elasticluster-backup")
 PASSWORD = "elasticluster"  # noqa: S105 - public, because a generated one would be deleted with the cluster
 STALE_SECONDS = 1800  # restic's own rule; a running process renews its lock every five minutes
-INCOMPLETE = "incomplete"
+INCOMPLETE = "incomplete"  # the tag with which release 2.2.0 marked a snapshot
+NEEDS_RECEIPT = "needs-receipt"  # the tag of a snapshot that is complete only if RECEIPTS has its ID
+RECEIPTS = "complete"  # a directory in the repository
+_MEMORY = ("/run", "/dev/shm")  # noqa: S108 - restic unlinks its temporary files at once
+_CACHE_RESERVE = 2**28  # bytes
 _UNREADABLE_FILES = 3  # restic's exit status
+_JUST_DELETED = "no such file or directory"
 _QUERY_SECONDS = 600
 
 
@@ -80,6 +87,7 @@ class Snapshot(NamedTuple):
     paths: list[str]
     is_complete: bool
     last_job_id: int = 0  # the highest that the names of its files may contain
+    manifest: str = ""  # the path of its list of accounts
 
 
 def write_file(path: Path, text: str) -> None:
@@ -92,6 +100,26 @@ def write_file(path: Path, text: str) -> None:
         file.flush()
         os.fsync(file.fileno())
     temporary.replace(path)
+
+
+def write_state(name: str, text: str) -> Path:
+    """Write a file on the disk or, if that fails, in memory. Return its path."""
+    try:
+        write_file(STATE / name, text)
+    except OSError:
+        write_file(SPARE_STATE / name, text)
+    else:
+        (SPARE_STATE / name).unlink(missing_ok=True)
+    return find_state(name)
+
+
+def find_state(name: str) -> Path:
+    """Return the path of a file's latest version."""
+    return SPARE_STATE / name if (SPARE_STATE / name).exists() else STATE / name
+
+
+def _get_free_space(path: str | Path) -> int:
+    return shutil.disk_usage(path).free if Path(path).is_dir() else 0
 
 
 def parse_time(text: str) -> float:
@@ -131,13 +159,15 @@ class Repository:
             "RESTIC_REPOSITORY": f"rclone:{self._remote}",
             "RESTIC_PASSWORD": PASSWORD,
             "RESTIC_CACHE_DIR": str(CACHE),
+            "TMPDIR": max(_MEMORY, key=_get_free_space),
         }
+        self._uses_cache = _get_free_space(CACHE if CACHE.exists() else CACHE.parent) > _CACHE_RESERVE
 
     def prepare(self) -> None:
         """Check that the bucket is writable and private, and create the repository if there is none."""
-        marker = f"{self._remote}/.elasticluster-check-{self._settings.series}"
-        self._run_rclone("copyto", "--no-check-dest", "/etc/os-release", marker, "--copy-links")
-        self._run_rclone("deletefile", marker)
+        marker = f".elasticluster-check-{self._settings.series}"
+        self._write_object(marker)
+        self._run_rclone("deletefile", f"{self._remote}/{marker}")
         self.require_privacy()
         if not self._run_rclone("lsf", f"{self._remote}/keys/"):
             self._run_restic("init")
@@ -151,43 +181,47 @@ class Repository:
 
     def list_snapshots(self) -> list[Snapshot]:
         """Return the snapshots that ElastiCluster has made, the oldest first."""
-        snapshots = []
+        snapshots, receipts = [], self._run_rclone("lsf", f"{self._remote}/{RECEIPTS}/").split()
         for item in json.loads(self._run_restic("snapshots", "--no-lock", "--json")) or []:
             tags = dict(tag.partition("=")[::2] for tag in item.get("tags") or ())
             if "cluster" in tags:
-                paths = [path for path in item["paths"] if STATE not in Path(path).parents]
-                details = (tags["cluster"], item["hostname"], paths, INCOMPLETE not in tags)
-                last_job_id = int(tags.get("last-job-id", 0))
-                snapshot = Snapshot(item["id"][:8], parse_time(item["time"]), *details, last_job_id)
-                snapshots.append((item["time"], snapshot))
+                snapshots.append((item["time"], _parse_snapshot(item, tags, receipts)))
         return [snapshot for _, snapshot in sorted(snapshots, key=lambda pair: (pair[1].time, pair[0]))]
 
     def back_up(
         self, paths: Sequence[str], excluded: Sequence[str], last_job_id: int
     ) -> tuple[str, list[str]]:
-        """Return the new snapshot's ID, and an error for each file that it lacks. `excluded` has patterns."""
+        """Return the new snapshot's ID, and an error for each file that it lacks. `excluded` has patterns.
+
+        The snapshot counts as incomplete until :meth:`mark_complete` has succeeded.
+        """
         labels = (f"--host={self._settings.series}", f"--tag=cluster={self._settings.cluster}")
         options = (
             *labels,
+            f"--tag={NEEDS_RECEIPT}",
             f"--tag=last-job-id={last_job_id}",
             *(f"--exclude={pattern}" for pattern in excluded),
         )
-        result = self._run_with_lock("backup", *options, *paths)
+        result = self._call_restic("backup", *options, *paths, locks=True)
         saved = re.search(r"(?m)^snapshot (\w{8})\w* saved", result.stdout)
         if not saved or result.returncode not in (0, _UNREADABLE_FILES):
             raise self._explain("backup", result)
         errors = re.findall(r"(?m)^error: (.*)", result.stderr) if result.returncode else []
         if result.returncode and not errors:
             errors = [summarize(self._settings.bucket, result.stderr)]
-        return saved[1], [error for error in errors if "no such file" not in error]  # it was just deleted
+        return saved[1], [error for error in errors if not error.endswith(_JUST_DELETED)]
 
-    def mark_incomplete(self, snapshot: str) -> None:
-        self._run_with_lock("tag", f"--add={INCOMPLETE}", snapshot)
+    def mark_complete(self, snapshot: str) -> None:
+        """A tag would need an exclusive lock, which cannot be had during another cluster's backup."""
+        self._write_object(f"{RECEIPTS}/{snapshot}")
 
     def forget(self, snapshots: Sequence[str]) -> None:
         """Delete snapshots and their data, unless another process is using the repository."""
-        result = self._run_with_lock("forget", "--prune", *snapshots)
-        if result.returncode and "already locked" not in result.stderr:
+        result = self._call_restic("forget", "--prune", *snapshots, locks=True)
+        if not result.returncode:
+            patterns = (f"--include=/{snapshot}" for snapshot in snapshots)
+            self._run_rclone("delete", f"{self._remote}/{RECEIPTS}", *patterns)
+        elif "already locked" not in result.stderr:
             raise self._explain("forget", result)
 
     def remove_stale_locks(self) -> None:
@@ -195,7 +229,7 @@ class Repository:
 
         `restic unlock` would remove another cluster's live lock, because the nodes have the same host names.
         """
-        process = STATE / "process"
+        process = find_state("process")
         ours = (socket.gethostname(), process.read_text() if process.exists() else "")
         for name in self._run_restic("list", "locks", "--no-lock").split():
             with contextlib.suppress(BackupError):  # its owner has just removed it
@@ -208,13 +242,18 @@ class Repository:
         lines = self._run_restic("ls", "--no-lock", "--json", snapshot, path).split("\n")
         return any(json.loads(line).get("path") == path for line in lines if line)
 
-    def read_json(self, snapshot: str, path: Path) -> Any:
-        return json.loads(self._run_restic("dump", "--no-lock", snapshot, str(path)))
+    def read_json(self, snapshot: str, path: str) -> Any:
+        return json.loads(self._run_restic("dump", "--no-lock", snapshot, path))
 
     def extract(self, snapshot: str, paths: Sequence[str], directory: Path) -> None:
         """Restore `paths` below an empty directory. It takes no lock, so that none can prevent a restore."""
         patterns = (f"--include={escape_pattern(path)}" for path in paths)
         self._run_restic("restore", "--no-lock", f"--target={directory}", *patterns, snapshot)
+
+    def _write_object(self, name: str) -> None:
+        """Create a small object, whose contents do not matter."""
+        target = f"{self._remote}/{name}"
+        self._run_rclone("copyto", "--no-check-dest", "/etc/os-release", target, "--copy-links")
 
     def _start(self, *command: str) -> subprocess.Popen[str]:
         pipes: dict[str, Any] = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE}
@@ -222,14 +261,20 @@ class Repository:
             command, env=self._environment, stderr=subprocess.PIPE, errors="replace", **pipes
         )
 
-    def _run_with_lock(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        process = self._start("restic", *arguments)
-        with contextlib.suppress(OSError):  # a full disk must not prevent a backup
-            write_file(STATE / "process", str(process.pid))
-        return _finish(process)
+    def _call_restic(self, *arguments: str, locks: bool = False) -> subprocess.CompletedProcess[str]:
+        """Repeat the call without the cache if that has caused an error, as when the disk fills up."""
+        process = self._start("restic", *arguments, *([] if self._uses_cache else ["--no-cache"]))
+        if locks:
+            with contextlib.suppress(OSError):
+                write_state("process", str(process.pid))
+        result = _finish(process)
+        if result.returncode and self._uses_cache and str(CACHE) in result.stderr:
+            self._uses_cache = False
+            return self._call_restic(*arguments, locks=locks)
+        return result
 
     def _run_restic(self, *arguments: str) -> str:
-        result = _finish(self._start("restic", *arguments))
+        result = self._call_restic(*arguments)
         if result.returncode:
             raise self._explain(arguments[0], result)
         return result.stdout
@@ -254,6 +299,21 @@ class Repository:
         causes = re.findall(r"(?m)^(?:ignoring error|Fatal:).*", result.stderr)
         cause = summarize(self._settings.bucket, causes[0] if causes else result.stderr[-500:])
         return BackupError(f"`restic {action}` failed: {cause or f'exit status {result.returncode}'}")
+
+
+def _parse_snapshot(item: dict[str, Any], tags: dict[str, str], receipts: Sequence[str]) -> Snapshot:
+    short_id = item["id"][:8]
+    manifests = [path for path in item["paths"] if Path(path).parent in (STATE, SPARE_STATE)]
+    return Snapshot(
+        id=short_id,
+        time=parse_time(item["time"]),
+        cluster=tags["cluster"],
+        series=item["hostname"],
+        paths=[path for path in item["paths"] if path not in manifests],
+        is_complete=short_id in receipts if NEEDS_RECEIPT in tags else INCOMPLETE not in tags,
+        last_job_id=int(tags.get("last-job-id", 0)),
+        manifest=manifests[0] if manifests else "",
+    )
 
 
 def _finish(process: subprocess.Popen[str]) -> subprocess.CompletedProcess[str]:

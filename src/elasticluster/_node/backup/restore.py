@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.backup.accounts import MANIFEST, Owners, describe_accounts
+from elasticluster._node.backup.accounts import Owners, describe_accounts
 from elasticluster._node.backup.merge import (
     Merge,
     count_files,
@@ -91,12 +91,25 @@ def _use_staging(directory: Path) -> Iterator[Path]:
                 directory.rmdir()
 
 
-@contextlib.contextmanager
-def _stage(root: Path) -> Iterator[Path]:
-    """Yield an empty private directory on a file system, and delete those of interrupted restores."""
+def _delete_staging(root: Path) -> None:
     for leftover in root.glob(f"{STAGING}*"):
         with contextlib.suppress(OSError, BackupError), _use_staging(leftover):
             pass
+
+
+def delete_leftovers(settings: Settings) -> None:
+    """Delete the private directories of interrupted restores, unless a restore is running."""
+    for root in map(Path, settings.roots):
+        with contextlib.suppress(OSError, BackupError):
+            if any(root.glob(f"{STAGING}*")):  # otherwise, the lock could reject a restore for nothing
+                with _lock():
+                    _delete_staging(root)
+
+
+@contextlib.contextmanager
+def _stage(root: Path) -> Iterator[Path]:
+    """Yield an empty private directory on a file system, and delete those of interrupted restores."""
+    _delete_staging(root)
     with _use_staging(Path(tempfile.mkdtemp(prefix=STAGING, dir=root))) as tree:
         tree.mkdir()
         yield tree
@@ -155,7 +168,9 @@ def restore(settings: Settings, request: dict[str, Any]) -> dict[str, Any]:
     paths = [resolve(text) for text in request["paths"]]
     with _lock(), open_repository(settings) as repository:
         snapshot = choose_snapshot(repository, request["candidates"], paths)
-        owners = Owners(repository.read_json(snapshot.id, MANIFEST), describe_accounts(settings.login))
+        owners = Owners(
+            repository.read_json(snapshot.id, snapshot.manifest), describe_accounts(settings.login)
+        )
         job = _Restore(settings, repository, snapshot, owners)
         paths = paths or [*map(Path, snapshot.paths)]
         if request["to"]:

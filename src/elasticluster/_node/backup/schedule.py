@@ -18,15 +18,16 @@ from elasticluster._node.backup.repository import (
     Settings,
     Snapshot,
     escape_pattern,
+    find_state,
     open_repository,
-    write_file,
+    write_state,
 )
-from elasticluster._node.backup.restore import STAGING, is_restoring, require_volumes
+from elasticluster._node.backup.restore import STAGING, delete_leftovers, is_restoring, require_volumes
 from elasticluster._node.notify.sender import build_payload, deliver
 from elasticluster.playbooks.roles.common.files.owners import HOME, list_mounts
 from elasticluster.playbooks.roles.elasticluster_job_ids.files.job_ids import MARKER, MARKER_RE
 
-HISTORY = STATE / "history.json"
+HISTORY = "history.json"
 HOUR, DAY = 3600, 86400
 KEEP_LAST = 10
 KEEP_PERIODS = {"%Y-%m-%d": 14, "%G-%V": 8, "%Y-%m": 6}  # days, weeks and months that have a backup
@@ -56,15 +57,19 @@ class History(NamedTuple):
 
 def load_history() -> History:
     try:
-        return History(**json.loads(HISTORY.read_text()))
+        return History(**json.loads(find_state(HISTORY).read_text()))
     except (OSError, ValueError):
         return History()
 
 
 def save_history(history: History) -> History:
+    """A full disk still has room for a file's new contents in its old block, where they survive a reboot."""
+    text, lasting = json.dumps(history._asdict()), STATE / HISTORY
     try:
-        write_file(HISTORY, json.dumps(history._asdict()))
-    except OSError as error:  # a full disk must not prevent a backup or its notification
+        if write_state(HISTORY, text) != lasting:
+            with lasting.open("r+") as file:
+                file.write(text.ljust(lasting.stat().st_size))
+    except OSError as error:  # this must not prevent a backup or its notification
         log.warning("Cannot write %s: %s", HISTORY, error)
     return history
 
@@ -110,21 +115,23 @@ def run_backup(settings: Settings) -> None:
     if history.unfinished > 1:
         history = _notify(settings, history, f"the last {history.unfinished} backups were interrupted")
     history = save_history(history._replace(attempt=time.time(), unfinished=history.unfinished + 1))
+    problem = ""
     try:
         require_volumes(settings)
+        delete_leftovers(settings)
         with open_repository(settings) as repository:
             repository.require_privacy()
             repository.remove_stale_locks()
             snapshot, unreadable = _take_snapshot(settings, repository)
             if unreadable:
-                repository.mark_incomplete(snapshot)
+                problem = f"some files could not be read ({len(unreadable)}): {unreadable[0][-500:]}"
             else:
+                repository.mark_complete(snapshot)
                 success = History(history.installed, history.attempt, snapshot, history.attempt)
                 history = save_history(success._replace(notified=history.notified))
             _expire(settings, repository, history.snapshot)
-        problem = f"some files could not be read ({len(unreadable)}): {unreadable[0]}" if unreadable else ""
     except (BackupError, OSError, ValueError) as error:
-        problem = str(error)
+        problem = problem or str(error)
     if problem:
         _notify(settings, save_history(history._replace(unfinished=0, error=problem)), problem)
 
@@ -135,10 +142,10 @@ def _take_snapshot(settings: Settings, repository: Repository) -> tuple[str, lis
     others = [path for path in list_mounts() if path not in roots and {*roots} & {*path.parents}]
     excluded = [escape_pattern(str(path)) for path in others]
     excluded += [f"{escape_pattern(str(root))}/{STAGING}*" for root in roots]
-    accounts = json.dumps(describe_accounts(settings.login))
-    if not MANIFEST.exists() or MANIFEST.read_text() != accounts:
-        write_file(MANIFEST, accounts)
-    return repository.back_up([*map(str, roots), str(MANIFEST)], excluded, read_last_job_id())
+    accounts, manifest = json.dumps(describe_accounts(settings.login)), MANIFEST
+    if not manifest.exists() or manifest.read_text() != accounts:
+        manifest = write_state(MANIFEST.name, accounts)
+    return repository.back_up([*map(str, roots), str(manifest)], excluded, read_last_job_id())
 
 
 def _expire(settings: Settings, repository: Repository, last_good: str) -> None:

@@ -5,6 +5,7 @@
       [ -e "$1" ] || exit 0
       systemctl disable --quiet --now elasticluster-backup-check.timer
       systemctl stop elasticluster-backup.service
+      "$1" clean 2>/dev/null || :
       rm -rf "$2"* /etc/elasticluster/backup /var/lib/elasticluster-backup /var/cache/elasticluster-backup "$1"
       systemctl daemon-reload && echo changed
     args: ["{{ elasticluster_backup_program }}", "{{ elasticluster_backup_units }}"]
