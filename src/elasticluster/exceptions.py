@@ -12,6 +12,7 @@ Hierarchy and command-line exit statuses::
     ├── ClusterError                      1
     │   ├── ClusterNotFound              66
     │   ├── NodeNotFound                 66
+    │   ├── BackupError                   1  the backup before a stop or pause is missing
     │   ├── ClusterConflict              73  a different cluster has the same name
     │   └── ClusterSizeError              4  too few usable nodes
     │       └── ClusterNotReady           4  nodes failed to start or to be set up
@@ -122,6 +123,10 @@ class ClusterConflict(ClusterError):  # noqa: N818 - named like its documented s
     """The request conflicts with an existing cluster, such as one with the same name."""
 
     exit_code = os.EX_CANTCREAT
+
+
+class BackupError(ClusterError):
+    """The backup before a stop or pause has failed, or a paused cluster may have later changes."""
 
 
 class ClusterSizeError(ClusterError):

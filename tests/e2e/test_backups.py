@@ -91,7 +91,7 @@ def lab(new_user, engine, gateway, tmp_path_factory):
                 user=user, server=server, hook=hook, start=start, node=node, root=root, files=root(DESCRIBE)
             )
         finally:
-            user.run("stop", "--yes", "lab")
+            user.run("stop", "--yes", "--no-backup", "lab")
             for volume in volumes:
                 user.run("volumes", "--yes", "--remove", volume)
 
@@ -194,16 +194,78 @@ def test_backup_after_a_power_failure_removes_the_stale_lock_and_expires_old_bac
     assert read_status(lab)["error"] == ""
 
 
-def test_failed_final_backup_is_notified_and_keeps_the_cluster(lab):
+def test_failed_final_backup_is_notified_and_pauses_the_cluster(lab):
     good = read_status(lab)["backup"]
     lab.root("umount /data")
-    result = lab.user.run("stop", "lab", stdin="y\n\n")
+    result = lab.user.run("stop", "--yes", "lab")
     assert result.returncode != 0
     assert "/data is not mounted" in result.stderr
     assert lab.hook.receive()["event"] == "backup_failed"
-    status = read_status(lab)
-    assert (status["backup"], "/data" in status["error"]) == (good, True)
+    assert lab.node().status == "exited"
+    assert "/data" in read_status(lab)["error"]
+    assert "--no-backup" in lab.user.run("stop", "--yes", "lab").stderr
+    lab.user.ok("resume", "lab")
+    assert read_status(lab)["backup"] == good
+
+
+def test_full_boot_disk_prevents_neither_a_backup_nor_the_report_of_a_failure(lab):
+    directories = "/var/lib/elasticluster-backup /var/cache/elasticluster-backup /tmp"
+    lab.root(f"""
+        set -e; mkdir /mnt/full; mount -t tmpfs -o size=1m none /mnt/full
+        for d in {directories}; do mkdir -p /mnt/full$d; mount --bind /mnt/full$d $d; done
+        ! cat /dev/zero >/mnt/full/fill; echo late >/home/first/late
+    """)
+    try:
+        lab.user.ok("backup", "lab")
+        lab.root("rm /home/first/late")
+        lab.user.ok("restore", "lab", "late")
+        assert lab.root("cat /home/first/late") == "late\n"
+        lab.root("chmod -x /usr/bin/restic")
+        assert "restic" in lab.user.run("backup", "lab").stderr
+        assert "restic" in read_status(lab)["error"]
+    finally:
+        lab.root(f"chmod +x /usr/bin/restic; umount {directories} /mnt/full")
+    lab.user.ok("backup", "lab")
+    assert read_status(lab)["error"] == ""
+
+
+def test_backup_with_unreadable_files_is_listed_as_incomplete_although_another_holds_a_lock(lab):
+    """Without its capabilities, root cannot read the users' files."""
+    key = "AWS_ACCESS_KEY_ID={} AWS_SECRET_ACCESS_KEY={}".format(*lab.server.keys["admin"])
+    other = f"restic -r 's3:{lab.server.url}/results/lab backups' backup --stdin"
+    lab.root(f"mkfifo /run/input; RESTIC_PASSWORD=elasticluster {key} {other} &>/dev/null </run/input &")
+    writer = lab.root("sleep 600 &>/run/input & echo $!")
+    wait_for(lambda: list_objects(lab, "locks"))
+    lab.root("setpriv --bounding-set=-dac_override,-dac_read_search elasticluster-backup run")
+    listing = lab.user.run("backup", "--list", "lab")
+    lab.root(f"kill {writer}")
+    wait_for(lambda: not list_objects(lab, "locks"))
+    assert ["(incomplete)" in line for line in listing.stdout.splitlines()[-2:]] == [False, True]
+    assert "could not be read" in listing.stderr
+
+
+def test_copy_of_an_interrupted_restore_is_deleted(lab):
+    lab.root("head -c 20M /dev/urandom >/data/large; truncate -s 1G /data/large")
+    lab.user.ok("backup", "lab")
+    lab.root("rm /data/large")
+    leftovers = "find /data -path '*/.elasticluster-restore-*' -name large"
+    with lab.user.begin("restore", "lab", "/data/large") as restore:
+        lab.root(f"for _ in {{1..2000}}; do {leftovers} | grep -q . && exit; sleep 0.05; done; false")
+        lab.node().kill()
+    assert restore.returncode != 0
+    lab.user.ok("start", "lab")
+    assert lab.root(leftovers) == ""
+
+
+def test_pause_backs_up_first_and_notices_files_that_keep_changing(lab):
+    snapshots = list_objects(lab, "snapshots")
+    lab.root("while sleep 0.1; do date >/home/first/clock; done &>/dev/null &")
     lab.user.ok("pause", "--yes", "lab")
+    assert len({*list_objects(lab, "snapshots")} - {*snapshots}) == 2
+    assert "/home/first/clock" in lab.user.run("stop", "--dry-run", "lab").stderr
+    lab.user.ok("resume", "lab")
+    lab.user.ok("pause", "--yes", "lab")
+    lab.user.ok("stop", "--dry-run", "lab")
     lab.user.ok("resume", "lab")
 
 
@@ -211,7 +273,7 @@ def test_homes_come_back_on_a_new_cluster_although_the_power_failed_during_the_l
     lab.user.ok("backup", "lab")
     good = list_backups(lab)[-1]
     cut_power_during_backup(lab)
-    lab.user.ok("stop", "--yes", "lab")
+    lab.user.ok("stop", "--yes", "--no-backup", "lab")
     lab.start("debian-12", login="second", users="{alice: 2002, bob: 2001, dave: 2003}", gid=3001)
     lab.user.ok("backup", "lab")
     ambiguous = lab.user.run("restore", "lab")

@@ -1,6 +1,5 @@
 """The commands for backups, with simulated nodes and a bucket in memory."""
 
-import io
 import json
 import os
 
@@ -8,6 +7,7 @@ import pytest
 from tests.simulation.backups import OUTAGE, SECRET, UNREADABLE, Servers
 from tests.simulation.world import create_world
 
+from elasticluster._node.backup.repository import BackupError
 from elasticluster.model import BackupTarget
 
 
@@ -25,41 +25,32 @@ def servers(world):
     return servers
 
 
-def test_stop_goes_on_only_after_a_complete_final_backup(world, servers, monkeypatch):
+def test_failed_or_incomplete_backup_is_shown_by_status_and_in_the_list(world, servers):
     for servers.bucket.fault in (OUTAGE, UNREADABLE):
-        monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))  # no answer is not a no
-        result = world.run("stop a")
-        assert result.code != 0
-        assert "--no-backup" in result.output
-        assert all(node.usable for node in world.records()["a"].nodes)
+        assert world.run("backup a").code == 1
     status = json.loads(world.ok("status a --json").partition("\nWARNING")[0])
     assert (status["healthy"], status["backup"]["last_success"]) == (True, None)
     assert "input/output error" in status["warnings"][0]
+    listing = world.ok("backup a --list")
+    assert ("(incomplete)" in listing, "input/output error" in listing) == (True, True)
     servers.bucket.fault = None
-    world.ok("stop a --yes --backup")
+    world.ok("stop a --yes")
     assert [snapshot.is_complete for snapshot in servers.bucket.list_snapshots()] == [False, True]
-    assert not world.records()
     assert not any(
         SECRET.encode() in path.read_bytes() for path in world.storage().rglob("*") if path.is_file()
     )
 
 
-@pytest.mark.full
-@pytest.mark.parametrize(("options", "answers"), [("--yes", ""), ("--no-backup", "y\n"), ("", "y\nn\n")])
-def test_final_backup_can_be_declined(world, servers, monkeypatch, options, answers):
-    monkeypatch.setattr("sys.stdin", io.StringIO(answers))
-    world.ok(f"stop a {options}")
-    assert not world.records()
-    assert not servers.bucket.snapshots
+@pytest.mark.parametrize("step", ["mark_complete", "list_snapshots"])
+def test_later_failure_does_not_hide_that_a_backup_is_incomplete(world, servers, monkeypatch, step):
+    def fail(*_):
+        raise BackupError("the bucket is gone")
 
-
-@pytest.mark.full
-def test_paused_cluster_is_not_stopped_without_the_requested_backup(world, servers):
-    world.ok("pause a --yes")
-    result = world.run("stop a --yes --backup")
-    assert result.code != 0
-    assert "resume a" in result.output
-    assert world.records()["a"].paused
+    servers.bucket.fault = UNREADABLE if step == "list_snapshots" else None
+    monkeypatch.setattr(servers.bucket, step, fail)
+    result = world.run("backup a")
+    assert (result.code, "could not be read" in result.output) == (1, bool(servers.bucket.fault))
+    assert [snapshot.is_complete for snapshot in servers.bucket.snapshots.values()] == [False]
 
 
 @pytest.mark.full
@@ -157,10 +148,9 @@ def test_backups_are_turned_off_even_if_that_setup_fails(world, servers):
     assert world.records()["a"].backup == BackupTarget()
 
 
-def test_stop_offers_a_final_backup_after_a_failed_setup(world, servers, monkeypatch):
+def test_stop_makes_a_final_backup_after_a_failed_setup(world, servers):
     fail(world, "setup a")
-    monkeypatch.setattr("sys.stdin", io.StringIO("y\ny\n"))
-    world.ok("stop a")
+    world.ok("stop a --yes")
     assert len(servers.bucket.snapshots) == 1
 
 

@@ -2,6 +2,7 @@
 
 A sequence creates `Backups`, and adds `TURNS` to its own. The nodes run the product's schedule and retention
 against a bucket in memory. The judge knows only which instance wrote each snapshot, and whether it was whole.
+It assumes that users write to every running node between two commands, and that jobs write until they end.
 """
 
 import contextlib
@@ -9,6 +10,10 @@ import itertools
 import json
 import time
 from collections import defaultdict
+
+from tests.simulation.data import ACCIDENT
+from tests.simulation.site import RUNNING, STOPPED, TERMINATED
+from tests.simulation.world import KILLED
 
 from elasticluster._node.backup import main, schedule
 from elasticluster._node.backup.repository import BackupError, Settings, Snapshot
@@ -21,6 +26,7 @@ from elasticluster.ssh.runner import Runner
 TURNS = ["rely_on_backups"]
 OUTAGE, POWER_FAILURE, UNREADABLE = "outage", "power failure", "unreadable file"
 SECRET = "secret-of-the-backups"  # noqa: S105
+WAIVERS = {"--no-backup", "--force"}
 MAX_SNAPSHOTS = 40  # of one instance
 HOUR = 3600
 
@@ -30,10 +36,18 @@ class PowerFailure(BaseException):
 
 
 class Bucket:
-    """Stands in for restic. `made` has the writer of every snapshot, and `fault` strikes each backup."""
+    """Stands in for restic.
+
+    Attributes:
+        made: the writer of every snapshot, and whether it is whole.
+        fault: strikes each backup.
+        late_writes: the number of further backups during which a user changes a file that was already read.
+        saved: the instances whose files are all in a snapshot.
+    """
 
     def __init__(self):
         self.snapshots, self.made, self.fault, self.violations = {}, {}, None, []
+        self.late_writes, self.saved = 0, set()
         self._numbers, self._settings, self._writer = itertools.count(), None, None
 
     @contextlib.contextmanager
@@ -56,12 +70,17 @@ class Bucket:
         if self.fault == POWER_FAILURE:
             raise PowerFailure
         key, settings = f"{next(self._numbers):08x}", self._settings
-        self.snapshots[key] = Snapshot(key, time.time(), settings.cluster, settings.series, paths[:-1], True)  # noqa: FBT003
+        self.snapshots[key] = Snapshot(key, time.time(), settings.cluster, settings.series, paths[:-1], False)  # noqa: FBT003
         self.made[key] = self._writer, self.fault != UNREADABLE
+        if self.late_writes or self.fault:
+            self.saved.discard(self._writer)
+        else:
+            self.saved.add(self._writer)
+        self.late_writes = max(self.late_writes - 1, 0)
         return key, ["read /home/a: input/output error"] * (self.fault == UNREADABLE)
 
-    def mark_incomplete(self, key):
-        self.snapshots[key] = self.snapshots[key]._replace(is_complete=False)
+    def mark_complete(self, key):
+        self.snapshots[key] = self.snapshots[key]._replace(is_complete=True)
 
     def forget(self, keys):
         for key in keys:
@@ -90,6 +109,8 @@ class Servers:
         patch.setattr(main, "_run_service", lambda: schedule.run_backup(self._find_settings()))
         patch.setattr(schedule, "save_history", self._save_history)
         patch.setattr(schedule, "MANIFEST", world.directory / "backups/accounts.json")
+        patch.setattr(schedule, "write_state", lambda name, _text: name)
+        patch.setattr(schedule, "delete_leftovers", bool)
         patch.setattr(schedule, "read_last_job_id", int)
         patch.setattr(schedule, "describe_accounts", str)
         patch.setattr(schedule, "list_mounts", dict)
@@ -100,6 +121,8 @@ class Servers:
 
         def answer(_runner, target, command, seconds):
             reply = output(target, command, seconds)  # fails unless the node is up
+            if any("-newerct" in word for word in command.argv):
+                return "" if target.instance_id in self.bucket.saved else "/home/ada/notes\n"
             return json.dumps(self._answer(target, command)) if PROGRAM in command.argv else reply
 
         patch.setattr(ParamikoProber, "output", answer)
@@ -150,17 +173,73 @@ class Backups:
 
     def rely_on_backups(self):
         sequence = self._sequence
-        self._servers = self._servers or Servers(sequence.world)
+        if not self._servers:
+            self._servers = Servers(sequence.world)
+            self._watch()
         self._servers.configure()
-        sequence.run_command("start a")
+        bucket = self._servers.bucket
+        events = [self._wait, self._request_many, self._stop, self._pause_and_stop, self._pause_and_stop]
+        events += [self._use_temporary_cluster, lambda _: sequence.replace_frontend()]
         for _ in range(3):
-            bucket = self._servers.bucket
-            bucket.fault = sequence.random.choice([None, None, OUTAGE, POWER_FAILURE, UNREADABLE])
-            sequence.note(f"# fault of the backups: {bucket.fault}")
-            events = [self._wait, self._request_many, self._stop, lambda _: sequence.replace_frontend()]
+            sequence.run_command("start a")
+            bucket.fault = sequence.random.choice([None, None, None, OUTAGE, POWER_FAILURE, UNREADABLE])
+            bucket.late_writes = sequence.random.choice([0, 0, 0, 1, 2])
+            sequence.note(f"# fault of the backups: {bucket.fault}, late writes: {bucket.late_writes}")
             if server := self._find_server():
                 sequence.random.choice(events)(server)
             self._judge()
+        sequence.run_command("start a")
+
+    def _watch(self):
+        """From now on, judge every command and every deletion, also those of the other turns."""
+        sequence, site, bucket = self._sequence, self._site, self._servers.bucket
+        set_state, observe, execute = site.set_state, sequence.observe, sequence.execute
+        ignored = []  # the late writes to a running cluster, of which `stop` may only warn
+
+        def change(key, state, cause):
+            record = self._find_cluster(key)
+            if record and state is TERMINATED and not cause & WAIVERS:
+                if "run" in cause and key in bucket.saved:
+                    site.violations.append("a run's cluster makes a final backup")
+                elif cause & {"stop", "with"} and key not in bucket.saved and not record.runs:
+                    has_raced = site.is_running(key) and len(bucket.list_good(key)) >= known.get(key, 0) + 2
+                    (ignored if has_raced else site.violations).append("files are lost that are in no backup")
+            elif record and site.is_running(key) and state is not RUNNING:
+                bucket.saved -= {key} if jobs & {node.instance_id for node in record.nodes} else set()
+            set_state(key, state, cause)
+
+        def observe_and_write():
+            observe()
+            bucket.saved -= sequence.state.running
+
+        def execute_and_judge(command, action, *, prints=True):
+            jobs.clear()
+            jobs.update(sequence.nodes.jobs & sequence.state.running)
+            known.update({key: len(bucket.list_good(key)) for key in sequence.state.running})
+            step = execute(command, action, prints=prints)
+            if ignored and prints and step.result.code != KILLED:
+                assert "may lack the last changes" in step.result.output, ignored[0]
+            ignored.clear()
+            if "was not stopped" in step.result.output and sequence.is_reliable and "a" in step.words:
+                ours = {node.instance_id for node in step.after.records["a"].nodes}
+                assert "desktop$" in step.words or not ours & step.after.running, (
+                    "a failed backup leaves a cluster billing"
+                )
+            return step
+
+        jobs, known, patch = set(), {}, sequence.world._patch
+        patch.setattr(site, "set_state", change)
+        patch.setattr(sequence, "observe", observe_and_write)
+        patch.setattr(sequence, "execute", execute_and_judge)
+
+    def _find_cluster(self, instance):
+        """Return the record of the cluster whose backups this instance makes, if users may have used it."""
+        for record in self._sequence.world.records().values():
+            node = record.node(record.home_server or "")
+            is_server = node and node.instance_id == instance and node.host_keys
+            if is_server and record.has_worked and record.backup and record.backup.path:
+                return record
+        return None
 
     def _find_server(self):
         record = self._sequence.state.records.get("a")
@@ -194,13 +273,52 @@ class Backups:
             "`backup` misreports its outcome"
         )
 
-    def _stop(self, server):
+    def _stop(self, _server):
+        sequence = self._sequence
+        option = sequence.random.choice(["", "", "--backup", *sorted(WAIVERS)])
+        result = sequence.run(f"stop a --yes {option}", sequence.draw_crash()).result
+        if option in WAIVERS or not self._servers.bucket.fault:
+            assert result.code in (0, KILLED), "`stop` does not get through"
+
+    def _pause_and_stop(self, server):
         sequence, bucket = self._sequence, self._servers.bucket
-        known = len(bucket.list_good(server))
-        sequence.run("stop a --yes --backup")
-        is_saved = len(bucket.list_good(server)) > known
-        assert is_saved or self._site.is_running(server), "a cluster is destroyed without its final backup"
-        sequence.run_command("start a")
+        if sequence.chance(0.7):
+            sequence.finish_jobs("a")
+            sequence.nodes.jobs.clear()
+        known, is_quiet = len(bucket.list_good(server)), not sequence.nodes.jobs
+        result = sequence.run("pause a --yes", sequence.draw_crash()).result
+        if result.code != KILLED:
+            assert not self._site.is_running(server), "a failed backup leaves a cluster billing"
+            assert bool(result.code) == (len(bucket.list_good(server)) == known), "`pause` misreports"
+        sequel = sequence.random.choice(["", "", "pause again", "limit", "no backup", "outside"])
+        sequence.note(f"# and then: {sequel}")
+        self._follow_pause(server, sequel)
+        is_safe = not result.code and is_quiet and sequel in ("", "pause again") and server in bucket.saved
+        code = sequence.run("stop a --yes").result.code
+        assert not (is_safe and code), "a paused cluster without changes cannot be stopped"
+
+    def _follow_pause(self, server, sequel):
+        sequence = self._sequence
+        sequence.pass_time(sequence.random.uniform(0, 3) * HOUR)
+        if sequel == "pause again":
+            sequence.run("pause a --yes")
+        elif sequel == "limit":
+            sequence.run("resume a --lifetime 1h", computer=sequence.choose_computer())
+            sequence.pass_time(2 * HOUR)
+        elif sequel == "no backup":
+            computer = sequence.choose_computer()
+            sequence.run("resume a", computer=computer)
+            sequence.run("pause a --yes --no-backup", computer=computer)
+        elif sequel == "outside" and not self._site.is_running(server):  # as in the cloud's console
+            self._site.set_state(server, RUNNING, {ACCIDENT})
+            sequence.pass_time(60)
+            sequence.lose(server, STOPPED)
+
+    def _use_temporary_cluster(self, _server):
+        sequence, template = self._sequence, self._sequence.world.config["cluster/b"]
+        self._servers.configure("b")
+        sequence.random.choice([sequence.use_block, sequence.run_job])()
+        del template["backup"], template["backup_key_file"]
 
     def _judge(self):
         bucket = self._servers.bucket

@@ -177,6 +177,8 @@ class Sequence:
         if verb in {"start", "setup", "resume"}:
             self.use_if_ready(name, step)
         elif verb == "stop" and step.result.code != KILLED and self.is_reliable:
+            if "was not stopped" in step.result.output:  # see `backups.py`
+                self.run(f"{command} --no-backup")
             assert name not in self.state.records, "stop must always work"
 
     def call(self, name, node, crash):

@@ -213,7 +213,7 @@ def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
         cluster.reload()
         if destroy:
             with _preserve(workflow.log_path):
-                cluster.stop()
+                cluster.stop(backup=False)
             error.add_note("The new cluster was removed. To inspect it next time, pass `keep_failed=True`.")
             return
     except ClusterNotFound:

@@ -36,26 +36,35 @@ class BackUp(_BackupCommand):
         )
 
     def execute(self) -> int:
-        from elasticluster.cluster._backups import describe_origin, format_time
+        from elasticluster.cluster._backups import (
+            describe_origin,
+            find_failure,
+            flag_incomplete,
+            format_time,
+        )
         from elasticluster.cluster._handle import Handle
 
         cluster = self.connect()
-        with Handle.of(cluster).runner:
+        handle = Handle.of(cluster)
+        with handle.runner:
             if not self.params.list:
                 say("Backing up …")
-                print_backup(cluster.back_up())
+                _print_backup(cluster.back_up())
                 return 0
             backups = cluster.list_backups()
+            failure = find_failure(handle)
         rows = [
             [
                 backup.id,
                 format_time(backup.time),
                 describe_origin(backup),
-                ", ".join(backup.paths) + ("" if backup.is_complete else " (incomplete)"),
+                ", ".join(backup.paths) + flag_incomplete(backup),
             ]
             for backup in backups
         ]
         print(format_table([["id", "time", "made by", "contents"], *rows]) if rows else "No backups yet.")
+        if failure:
+            say(f"WARNING: {failure}")
         return 0
 
     def how_to_go_on(self) -> str:
@@ -131,7 +140,7 @@ class Restore(_BackupCommand):
                 else "To replace them, add `--overwrite`. To get both versions, add `--to DIRECTORY`."
             )
         if not result.is_complete:
-            yield "That backup is incomplete, because some files could not be read when it was made."
+            yield "That backup is incomplete, so it may lack some files."
         if not (result.restored and result.is_complete):
             yield suggest_other_backup(self.params.cluster)
         if result.unclaimed:
@@ -142,7 +151,7 @@ class Restore(_BackupCommand):
         return "A restore that has begun continues on the cluster. Repeating it afterwards is safe."
 
 
-def print_backup(status: BackupStatus) -> None:
+def _print_backup(status: BackupStatus) -> None:
     print(f"Saved backup {status.backup} in {status.location}.")
     if status.error:
         say(f"WARNING: {status.error[0].upper()}{status.error[1:]}")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from elasticluster.cli import render
-from elasticluster.cli.backups import describe_last_backup, print_backup
-from elasticluster.cli.command import Command, read_answer, say
+from elasticluster.cli.backups import describe_last_backup
+from elasticluster.cli.command import Command, say
 from elasticluster.cli.hosts import format_release
 from elasticluster.cli.limits import format_spent
 from elasticluster.cli.run import print_unfinished_runs
@@ -26,7 +26,8 @@ class Stop(Command):
     description = (
         "Destroy a cluster's instances and shared resources, and delete its record. Running jobs end and "
         "all data that is not on a volume is deleted, including /home. To keep the disks, use `pause`. "
-        "Existing hosts are released instead, and keep their files."
+        "Existing hosts are released instead, and keep their files. A cluster with backups makes a final one "
+        "first, and is paused instead if that fails."
     )
     example = "elasticluster stop --yes slurm"
     changes_cluster = ends_autoscaler = True
@@ -37,29 +38,35 @@ class Stop(Command):
         parser.add_argument(
             "--force",
             action="store_true",
-            help="Delete the cluster's record even if some instances could not be destroyed.",
+            help="Continue if the final backup fails, and delete the record even if instances remain.",
         )
         parser.add_argument("--wait", action="store_true", help="Wait until all instances have terminated.")
         final = parser.add_mutually_exclusive_group()
         final.add_argument(
-            "--backup", action="store_true", help="Make a final backup first, and stop only if it succeeds."
+            "--backup",
+            action="store_const",
+            const=True,
+            help="Insist on the final backup: fail if `backup` is not set, and even with --force.",
         )
-        final.add_argument("--no-backup", action="store_true", help="Do not offer a final backup.")
+        final.add_argument(
+            "--no-backup",
+            dest="backup",
+            action="store_const",
+            const=False,
+            help="Make no final backup. The changes since the last one are lost.",
+        )
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._backups import find_server
         from elasticluster.cluster._handle import Handle
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)
-        workflow = stop.Stop(Handle.of(cluster), force=params.force, wait=params.wait)
+        workflow = stop.Stop(Handle.of(cluster), force=params.force, wait=params.wait, backup=params.backup)
         print_unfinished_runs(self, cluster.record)
         with self.show_progress() as cluster.listener:
             plan = workflow.plan(dry_run=params.dry_run, list_jobs=params.dry_run or not params.yes)
-        if params.backup:
-            find_server(Handle.of(cluster))  # rejects a cluster without backups
         impact = [*self._describe_impact(cluster, plan), *self._describe_backup(plan)]
         if params.dry_run:
             impact += format_spent(cluster.record, cluster.estimate_cost())
@@ -74,9 +81,6 @@ class Stop(Command):
             if releases
             else f"Do you want to destroy cluster `{cluster.name}` with {nodes} data?"
         )
-        if self._wants_backup(plan):
-            say("Making a final backup …")
-            print_backup(workflow.back_up())
         self._started = True
         with self.show_progress() as cluster.listener:
             spent = format_spent(cluster.record, workflow.apply())
@@ -90,20 +94,7 @@ class Stop(Command):
         lines = [f"The backups are kept. Last backup: {describe_last_backup(plan.backup)}."]
         if plan.backup.error:
             lines.append(f"A later backup has failed: {plan.backup.error}")
-        if self.params.backup:
-            lines.append("A final backup is made first.")
-        elif self.params.yes or self.params.no_backup or self.params.dry_run or plan.backup.unknown:
-            lines.append(
-                "Later changes are in no backup. `--backup` makes a final one, on a running cluster."
-            )
-        return lines
-
-    def _wants_backup(self, plan: Shutdown) -> bool:
-        """Return whether to make a final backup. At the prompt, any answer except no accepts it."""
-        params = self.params
-        if params.backup or params.no_backup or params.yes or plan.backup is None or plan.backup.unknown:
-            return bool(params.backup)
-        return read_answer("Make a final backup first? [Y/n]").strip().lower() not in ("n", "no")
+        return [*lines, *filter(None, [plan.final_backup])]
 
     def _describe_impact(self, cluster: Cluster, plan: Shutdown) -> list[str]:
         if plan.impact is None:
@@ -125,7 +116,7 @@ class Pause(Command):
     name = "pause"
     description = (
         "Shut down all instances in a cluster and keep their disks, so that `resume` can restart them. "
-        f"{_PAUSED_JOBS}"
+        f"A cluster with backups makes one first. {_PAUSED_JOBS}"
     )
     example = "elasticluster pause --yes slurm"
     changes_cluster = ends_autoscaler = True
@@ -133,6 +124,7 @@ class Pause(Command):
 
     def add_arguments(self, parser: Any) -> None:
         parser.add_argument("cluster", help="Name of the cluster.")
+        parser.add_argument("--no-backup", action="store_true", help="Make no backup first.")
         parser.add_argument("-y", "--yes", action="store_true", help="Do not ask for confirmation.")
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
@@ -141,7 +133,7 @@ class Pause(Command):
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)
-        workflow = stop.Pause(Handle.of(cluster))
+        workflow = stop.Pause(Handle.of(cluster), backup=not params.no_backup)
         with self.show_progress() as cluster.listener:
             plan = workflow.plan(dry_run=params.dry_run, list_jobs=not (params.dry_run or params.yes))
         for line in plan.erased:

@@ -20,9 +20,11 @@ from elasticluster.engine.backups import (
     build_backup_command,
     find_backup_node,
     has_backups,
+    read_backup_status,
 )
 from elasticluster.exceptions import ClusterError, ConfigurationError, NodeNotFound, UsageError
-from elasticluster.ssh.errors import CommandFailedError
+from elasticluster.model import ClusterRecord
+from elasticluster.ssh.errors import CommandFailedError, ConnectionLostError
 
 T = TypeVar("T")
 
@@ -39,7 +41,7 @@ class Backup:
         cluster: the name of the cluster that made it.
         series: the same for all backups that one node of one cluster has made.
         is_own: whether it is of this cluster's current series, which is the only one that can expire.
-        is_complete: False if some files could not be read.
+        is_complete: False if some files could not be read, or the node was interrupted at the end.
     """
 
     id: Line
@@ -118,6 +120,12 @@ def list_backups(handle: Handle) -> list[Backup]:
     return [*_ask(handle, _Listing, "list", "list the backups").backups]
 
 
+def find_failure(handle: Handle) -> str:
+    """Return a warning if the last backup has failed, which need not have left an entry in the list."""
+    status = read_backup_status(handle.record, handle.context(), {find_server(handle)})
+    return describe_failed_backup(handle.record, status)
+
+
 def restore(
     handle: Handle,
     paths: Sequence[str | os.PathLike[str]],
@@ -138,7 +146,11 @@ def restore(
     candidates = _select(handle.name, own or backups, backup)
     request = {"paths": names, "candidates": candidates, "to": target, "overwrite": overwrite}
     hint = suggest_other_backup(handle.name) if names and len(candidates) < len(backups) else ""
-    result = _ask(handle, RestoreResult, "restore", "restore the files", request, hint=hint)
+    try:
+        result = _ask(handle, RestoreResult, "restore", "restore the files", request, hint=hint)
+    except ConnectionLostError as error:
+        error.hint = "The restore may not have finished. Repeating it is safe."
+        raise
     return replace(result, is_complete=all(item.is_complete for item in backups if item.id == result.backup))
 
 
@@ -158,7 +170,10 @@ def _select(name: str, backups: Sequence[Backup], wanted: str | None) -> list[st
     latest = {backup.series: backup for backup in backups}
     if len(latest) > 1:
         newest = sorted(latest.values(), key=lambda backup: backup.time)[-10:]
-        lines = (f"\n  {item.id}  {format_time(item.time)}  {describe_origin(item)}" for item in newest)
+        lines = (
+            f"\n  {item.id}  {format_time(item.time)}  {describe_origin(item)}{flag_incomplete(item)}"
+            for item in newest
+        )
         raise UsageError(
             f"The bucket has backups of several clusters. The latest of each:{''.join(lines)}",
             hint=f"Choose one with `--from ID`. To list all of them: {listing}",
@@ -168,6 +183,20 @@ def _select(name: str, backups: Sequence[Backup], wanted: str | None) -> list[st
 
 def format_time(seconds: float) -> str:
     return time.strftime("%Y-%m-%d %H:%M %Z", time.localtime(seconds))
+
+
+def flag_incomplete(backup: Backup) -> str:
+    return "" if backup.is_complete else " (incomplete)"
+
+
+def describe_failed_backup(cluster: ClusterRecord, status: BackupStatus | None) -> str:
+    if not (status and status.error):
+        return ""
+    retry = "To try again, once it is resumed" if status.unknown else "To try again"
+    return (
+        f"The last backup of cluster '{cluster.name}' has failed: {status.error}\n"
+        f"{retry}: {CommandLine('backup', cluster.name)}"
+    )
 
 
 def describe_origin(backup: Backup) -> str:

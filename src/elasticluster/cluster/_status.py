@@ -6,6 +6,7 @@ import contextlib
 from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine
+from elasticluster.cluster._backups import describe_failed_backup
 from elasticluster.cluster._edits.files import WorkingFiles
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
@@ -78,22 +79,12 @@ def _check_view(handle: Handle, view: View) -> Status:
     if view.stale:
         status = read_status(view.record, handle.context(), stale=view.stale)
         reachable = any(item.reachable for item in status.nodes if item.node.name == view.record.stored_on)
-        return replace(status, service=read_service_status(handle, reachable=reachable))
-    status = read_status(view.record, handle.context(), service=read_service_status(handle))
-    waiting = "" if status.operation else WorkingFiles(handle).describe_waiting()
-    return replace(
-        status, warnings=(*view.warnings, *filter(None, [waiting, _describe_failed_backup(status)]))
-    )
-
-
-def _describe_failed_backup(status: Status) -> str:
-    if not (status.backup and status.backup.error):
-        return ""
-    name = status.cluster.name
-    return (
-        f"The last backup of cluster '{name}' has failed: {status.backup.error}\n"
-        f"To try again: {CommandLine('backup', name)}"
-    )
+        status, waiting = replace(status, service=read_service_status(handle, reachable=reachable)), ""
+    else:
+        status = read_status(view.record, handle.context(), service=read_service_status(handle))
+        waiting = "" if status.operation else WorkingFiles(handle).describe_waiting()
+    failure = describe_failed_backup(status.cluster, status.backup)
+    return replace(status, warnings=(*view.warnings, *filter(None, [waiting, failure])))
 
 
 def _read_view(handle: Handle) -> View:

@@ -7,27 +7,29 @@ import logging
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from elasticluster._util.hints import naming_overrides
+from elasticluster._util.hints import CommandLine, naming_overrides
 from elasticluster.cluster import _managed
 from elasticluster.cluster._draft import Draft
 from elasticluster.cluster._edits.files import WorkingFiles
 from elasticluster.cluster._edits.trial import conclude, has_succeeded, trying_edits
+from elasticluster.cluster._final_backup import FinalBackup
 from elasticluster.cluster._handle import Handle, Wait, without_instance
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._usage.collect import Collector, checkpoint
 from elasticluster.cluster._workflows.hosts import find_further_changes
-from elasticluster.engine import resize, start, stop
+from elasticluster.engine import final_backup, resize, start, stop
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine.bake import Baked, bake_images
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Warned
+from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.images.cache import destroy_leftover_builders
 from elasticluster.engine.limits.enforce import extend_lifetime
 from elasticluster.engine.progress import trace
 from elasticluster.engine.resize import ShrinkOptions
-from elasticluster.exceptions import ClusterError, ElastiClusterError
-from elasticluster.model import NodeRecord, NodeSpec, Report
+from elasticluster.exceptions import BackupError, ClusterError, ElastiClusterError
+from elasticluster.model import NodeRecord, NodeSpec, PauseBackup, Report
 from elasticluster.naming import NodeNamingPolicy, check_node_name
 from elasticluster.providers.base import format_redacted_error
 from elasticluster.providers.legacy_setup import call_cleanup
@@ -149,6 +151,8 @@ def grow(handle: Handle, names: Collection[str], options: StartOptions) -> Repor
 
 def shrink(handle: Handle, names: Collection[str], options: ShrinkOptions) -> None:
     with operation(handle, "remove", names):
+        if options.discard_data:
+            _back_up_or_keep(handle, FinalBackup(handle, force=True), names)
         updated = resize.remove_nodes(handle.record, handle.context(), names, options)
         handle.adopt(updated)
 
@@ -161,16 +165,41 @@ def launch(handle: Handle, names: Collection[str]) -> None:
 
 def destroy(handle: Handle, names: Collection[str], *, wait: bool) -> None:
     with operation(handle, "destroy", names, traced=False):
+        _back_up_or_keep(handle, FinalBackup(handle), names)
         handle.adopt(stop.destroy_nodes(handle.record, handle.context(), names, wait=wait))
 
 
-def pause_nodes(handle: Handle, names: Collection[str]) -> None:
+def pause_nodes(handle: Handle, names: Collection[str], *, backup: bool = True) -> None:
     with operation(handle, "pause"):
         if handle.settings.stored_on not in ("", *names):  # its autoscaler keeps running, and must be told
             handle.mirror.require_frontend()
-        context = handle.context()
-        collector = Collector(handle.history, handle.record, context)
-        handle.adopt(stop.pause_cluster_nodes(handle.record, context, names, collector, handle.mirror))
+        outcome = _back_up_before_pause(handle, names) if backup else None
+        _pause(handle, names, outcome)
+    if outcome and outcome.error:
+        raise BackupError(
+            f"Cluster '{handle.name}' is paused, but the backup before that has failed: {outcome.error}.",
+            hint=f"Its files are still on its disks. To resume it: {CommandLine('resume', handle.name)}",
+        )
+
+
+def _back_up_before_pause(handle: Handle, names: Collection[str]) -> PauseBackup | None:
+    record, context = handle.record, handle.context()
+    node = final_backup.find_server_node(record, context)
+    if not (node and node.name in names):
+        return None
+    reject_pause(record)
+    server = final_backup.locate_server(record, context, node)
+    if server.is_stopped or not server.is_listed:
+        return None
+    return final_backup.back_up_before_pause(server, context)
+
+
+def _pause(handle: Handle, names: Collection[str], backup: PauseBackup | None) -> None:
+    context = handle.context()
+    collector = Collector(handle.history, handle.record, context)
+    handle.adopt(stop.pause_cluster_nodes(handle.record, context, names, collector, handle.mirror))
+    if backup:
+        handle.save(replace(handle.record, pause_backup=replace(backup, paused=context.wall_time())))
 
 
 def extend(handle: Handle, seconds: float) -> Mapping[str, str]:
@@ -196,9 +225,10 @@ def bake(handle: Handle, specs: Mapping[str, NodeSpec], *, force: bool) -> tuple
             _clean_up(handle)
 
 
-def stop_cluster(handle: Handle, *, force: bool, wait: bool) -> None:
+def stop_cluster(handle: Handle, *, force: bool, wait: bool, backup: bool | None = None) -> None:
     with handle.lock(Wait.for_shutdown(force=force)), operation(handle, "stop", traced=False) as recorder:
         recorder.enabled &= handle.stored is not None  # otherwise it was stopped already, or never started
+        _back_up_or_keep(handle, FinalBackup(handle, backup=backup, force=force))
         recorder.save_snapshot(handle.record)
         context = handle.context()
         record = note_gap(handle.record) if handle.mirror.refresh() else handle.record
@@ -210,12 +240,32 @@ def stop_cluster(handle: Handle, *, force: bool, wait: bool) -> None:
         if not failures or force:
             nodes = (without_instance(node.record) for node in handle.cluster.get_all_nodes())
             handle.adopt(replace(handle.record, nodes=tuple(nodes), ready=False, cloud_account=""))
-            handle.amend(has_worked=False, waiting_edit=None, fallback=None, image_builds={})
+            handle.amend(
+                has_worked=False, waiting_edit=None, fallback=None, image_builds={}, pause_backup=None
+            )
             _forget_autoscaler(handle)
             _clean_up(handle)
         if failures:
             raise _build_stop_error(handle, failures, force=force)
     recorder.prune()
+
+
+def _back_up_or_keep(handle: Handle, backup: FinalBackup, names: Collection[str] | None = None) -> None:
+    """Make a final backup if the named nodes, or all, include its server. Without one, pause the cluster."""
+    if not (backup.node and (names is None or backup.node.name in names) and (obstacle := backup.make())):
+        return
+    if handle.record.uses_existing_hosts:
+        raise obstacle.build_error(handle.record, "Its hosts were not changed.")
+    state = "It is paused."
+    if obstacle.is_cluster_billed:
+        everyone = [node.name for node in handle.record.nodes]
+        try:
+            with operation(handle, "pause"):
+                _pause(handle, everyone, PauseBackup(error=obstacle.error) if obstacle.error else None)
+            state = "It was paused instead, which ended any running jobs."
+        except ElastiClusterError as error:
+            state = f"It is still billed, because it could not be paused: {error.message}"
+    raise obstacle.build_error(handle.record, state)
 
 
 def _forget_autoscaler(handle: Handle) -> None:

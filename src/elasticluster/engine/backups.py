@@ -8,11 +8,12 @@ from typing import Annotated, TypeAlias
 
 from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import Line, decode_reply, within
+from elasticluster.engine._accounting.totals import has_run_since
 from elasticluster.engine.operation import Context, ask_home_server
 from elasticluster.engine.ports import SetupProvider
 from elasticluster.engine.ssh_targets import build_ssh_target, login_node
 from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import OUT_OF_USE, ClusterRecord, Layer, NodeRecord
+from elasticluster.model import OUT_OF_USE, ClusterRecord, Layer, NodeRecord, PauseBackup
 
 PROGRAM = "/usr/local/sbin/elasticluster-backup"
 Time: TypeAlias = Annotated[float, within(0, 2**37)]
@@ -32,7 +33,7 @@ class BackupStatus:
         backup: that backup's ID, or an empty string.
         running: whether a backup is in progress.
         error: why the last backup has failed, or an empty string.
-        unknown: why the node could not be asked, or an empty string. The other fields then say nothing.
+        unknown: why the node could not be asked, or an empty string. Only `error` may then be known.
     """
 
     location: Line
@@ -61,6 +62,12 @@ def build_backup_command(verb: str, stdin: bytes = b"") -> RemoteCommand:
     return RemoteCommand(argv, root=True, active=verb in ("now", "restore"), stdin=stdin)
 
 
+def recall_pause_backup(cluster: ClusterRecord, node: NodeRecord) -> PauseBackup | None:
+    """Return the outcome of the backup before a pause, unless a reconciled record shows a later run."""
+    backup = cluster.pause_backup
+    return backup if backup and not has_run_since(cluster, node.name, backup.paused) else None
+
+
 def _may_answer(node: NodeRecord) -> bool:
     """A node whose last setup or check has failed still has its files, and can back them up."""
     has_failed_late = node.failure is not None and node.failure.layer in (Layer.SETUP, Layer.CHECK)
@@ -77,15 +84,19 @@ def read_backup_status(
     """
     if not (cluster.backup and has_backups(cluster)):
         return None
+    location, paused = cluster.backup.location, None
     try:
         node = find_backup_node(cluster, context.setup)
         if node and node.host_keys and (_may_answer(node) if reachable is None else node.name in reachable):
             target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
             output = context.prober.output(target, build_backup_command("status"), _TIMEOUT)
             return decode_reply(BackupStatus, output, node=node.name, request="the query for its backups")
+        paused = recall_pause_backup(cluster, node) if node else None
         reason = (
             "the cluster is paused" if cluster.paused else f"{node.name if node else 'the node'} is not up"
         )
     except ElastiClusterError as error:
         reason = error.message
-    return BackupStatus(location=cluster.backup.location, unknown=reason)
+    if paused and not paused.error:
+        return BackupStatus(location=location, last_success=paused.began, backup=paused.id)
+    return BackupStatus(location=location, error=paused.error if paused else "", unknown=reason)

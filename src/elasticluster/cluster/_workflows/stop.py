@@ -9,6 +9,7 @@ from functools import cached_property
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._final_backup import FinalBackup
 from elasticluster.cluster._handle import Handle, Wait
 from elasticluster.cluster._mirror.client import HistoryLoss
 from elasticluster.cluster._usage.totals import load_totals
@@ -40,6 +41,7 @@ class Shutdown:
         erased: a sentence about each scratch space that a pause erases.
         history_loss: why a stop would lose the frontend's history, if it would.
         backup: the outcome of the backups so far, if a stop's cluster makes any.
+        final_backup: a sentence about the changes since the last backup.
     """
 
     jobs: Mapping[str, str] | None = None
@@ -48,16 +50,20 @@ class Shutdown:
     erased: tuple[str, ...] = ()
     history_loss: HistoryLoss | None = None
     backup: BackupStatus | None = None
+    final_backup: str = ""
 
 
 class Stop:
     """Destroys a cluster, or releases its hosts."""
 
-    def __init__(self, handle: Handle, *, force: bool = False, wait: bool = False) -> None:
-        self.handle, self._force, self._wait = handle, force, wait
+    def __init__(
+        self, handle: Handle, *, force: bool = False, wait: bool = False, backup: bool | None = None
+    ) -> None:
+        self.handle, self._force, self._wait, self._backup = handle, force, wait, backup
 
     def plan(self, *, dry_run: bool = False, list_jobs: bool = False) -> Shutdown:
         handle = self.handle
+        final_backup = FinalBackup(handle, backup=self._backup, force=self._force).describe()
         if list_jobs:
             _report_unsaved(handle)
         return Shutdown(
@@ -68,21 +74,8 @@ class Stop:
             else read_stop_impact(handle.record, handle.context()),
             history_loss=handle.mirror.find_history_loss(),
             backup=read_backup_status(handle.record, handle.context()),
+            final_backup=final_backup,
         )
-
-    def back_up(self) -> BackupStatus:
-        """Make a final backup. The caller must not go on if this raises an error."""
-        try:
-            return self.handle.cluster.back_up()
-        except ElastiClusterError as error:
-            name = self.handle.name
-            steps = [f"To resume it: {CommandLine('resume', name)}"] if self.handle.record.paused else []
-            steps.append(f"To stop it without a final backup: {CommandLine('stop', name, '--no-backup')}")
-            deleted = "" if self.handle.record.uses_existing_hosts else " (this deletes its data)"
-            raise ClusterError(
-                f"Cluster '{name}' was not stopped, because its final backup has failed. {error.message}",
-                hint="\n".join(steps) + deleted,
-            ) from error
 
     def apply(self) -> Cost:
         """Destroy everything that the cluster has now, which may be more than the plan listed.
@@ -91,7 +84,7 @@ class Stop:
             the final cost, as saved in the history if that is writable.
         """
         cost = self.handle.cluster.estimate_cost()
-        self.handle.cluster.stop(force=self._force, wait=self._wait)
+        self.handle.cluster.stop(force=self._force, wait=self._wait, backup=self._backup)
         with contextlib.suppress(StateError):
             if (totals := load_totals(self.handle.history)) and totals.final:
                 return replace(cost, spent=totals.cost, accuracy=totals.cost_accuracy)
@@ -101,8 +94,8 @@ class Stop:
 class Pause:
     """Shuts down a cluster's instances and keeps their disks."""
 
-    def __init__(self, handle: Handle) -> None:
-        self.handle = handle
+    def __init__(self, handle: Handle, *, backup: bool = True) -> None:
+        self.handle, self._backup = handle, backup
 
     @cached_property
     def ends_jobs(self) -> bool:
@@ -128,7 +121,7 @@ class Pause:
         return Shutdown(jobs=jobs, erased=tuple(erased))
 
     def apply(self) -> None:
-        self.handle.cluster.pause()
+        self.handle.cluster.pause(backup=self._backup)
         if not self.handle.record.paused:
             raise self._no_instances_error()
 
