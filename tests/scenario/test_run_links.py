@@ -17,7 +17,7 @@ from elasticluster._node import unsaved
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.events import Warned
-from elasticluster.exceptions import ClusterError, ReadinessError
+from elasticluster.exceptions import ClusterError, ReadinessError, UsageError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh import copy
 from elasticluster.ssh.probe import ParamikoProber
@@ -158,17 +158,29 @@ def test_download_of_a_link_to_a_workers_disk_keeps_the_cluster_of_a_with_block(
 
 
 @pytest.mark.parametrize("direction", ["upload", "download"])
-def test_list_of_one_file_that_is_not_copied_into_a_directory_causes_a_warning(cluster, direction):
+def test_list_of_one_file_is_copied_into_a_directory(cluster, direction):
     transfer, source = getattr(cluster, direction), Path("job.sh").resolve()
     transfer(source, source.with_name("renamed"))
+    assert Path("renamed").is_file()
+    Path("second.txt").touch()
+    for name in ("job.sh", "second.txt"):
+        transfer([source.with_name(name)], source.with_name("out"))
+    assert sorted(path.name for path in Path("out").iterdir()) == ["job.sh", "second.txt"]
     assert not read_warnings(cluster)
-    transfer([source], source.with_name("one"))
-    assert Path("one").is_file()
-    assert read_warnings(cluster)[0].endswith("/one/")
 
 
-@pytest.mark.parametrize(("destination", "warns"), [("one", True), ("other.sh", False), ("one/", False)])
-def test_cp_warns_if_the_new_name_of_a_file_looks_like_a_directory(world, cluster, destination, warns):
+@pytest.mark.parametrize(("origin", "target"), [("a:", ""), ("", "a:")], ids=["download", "upload"])
+def test_cp_rejects_a_new_name_that_looks_like_a_directory(world, cluster, origin, target):
     world._patch.setattr("elasticluster.ssh.runner.Runner", lambda **_: Handle.of(cluster).runner)
-    output = world.ok(f"cp a:{Path('job.sh').resolve()} {destination}")
-    assert ("write one/" in " ".join(output.split())) == warns
+    command = f"cp {origin}{Path('job.sh').resolve()} {target}{Path.cwd()}"
+    result = world.run(f"{command}/new/one")
+    assert (result.code, "--rename" in result.output) == (UsageError.exit_code, True)
+    assert not Path("new").exists()
+
+    for destination in ("other.sh", "directory/", "directory", "one --rename"):
+        world.ok(f"{command}/{destination}")
+    assert all(Path(name).is_file() for name in ("other.sh", "directory/job.sh", "one"))
+
+    Path("one").write_text("earlier result")
+    assert world.run(f"{command}/one").code == UsageError.exit_code
+    assert Path("one").read_text() == "earlier result"

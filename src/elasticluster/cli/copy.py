@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import shlex
 from functools import partial
 from pathlib import PurePath
 from typing import Any
 
 from elasticluster.cli.command import Command
 from elasticluster.exceptions import UsageError
-from elasticluster.naming import CLUSTER_NAME_RE
+from elasticluster.naming import CLUSTER_NAME_RE, printable
 
 
 class CopyFiles(Command):
@@ -33,6 +34,9 @@ class CopyFiles(Command):
             metavar="PATTERN",
             help="Do not copy files that match this .gitignore pattern; can be repeated.",
         )
+        parser.add_argument(
+            "--rename", action="store_true", help="Let DEST be a file's new name, even without an extension."
+        )
         user = parser.add_mutually_exclusive_group()
         user.add_argument(
             "--each-guest",
@@ -42,6 +46,7 @@ class CopyFiles(Command):
         user.add_argument("--sudo", action="store_true", help="Read or write the node's files as root.")
 
     def execute(self) -> int:
+        from elasticluster._node.run.copier import RenameError
         from elasticluster.cli.progress import print_event
         from elasticluster.cluster._copy import copy_files
         from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
@@ -49,11 +54,14 @@ class CopyFiles(Command):
 
         if self.params.output == "-":
             raise UsageError("`cp` cannot write to standard output.", hint="For a file of that name, use ./-")
+        if self.params.rename and (len(self.params.file) > 1 or self.params.each_guest):
+            raise UsageError("`--rename` takes one source, and cannot be combined with `--each-guest`.")
         locations = [_parse_location(text) for text in (*self.params.file, self.params.output)]
         cluster = self.load(_find_cluster(locations))
         host = self.entrance(cluster, self.params.node).ssh_target()
         cluster.listener = partial(print_event, self.params.verbose)
-        *sources, destination = (path for _, path in locations)
+        *paths, destination = (path for _, path in locations)
+        sources = paths if len(paths) > 1 else paths[0]
         upload = bool(locations[-1][0])
         handle, exclude = Handle.of(cluster), self.params.exclude
         if self.params.each_guest:
@@ -61,12 +69,20 @@ class CopyFiles(Command):
             with handle.runner:
                 copy(handle, sources, destination, host=host, exclude=exclude)
             return 0
-        copied = copy_files(
-            handle, sources, destination, host=host, upload=upload, exclude=exclude, sudo=self.params.sudo
-        )
         # The shell hides whether the source was a pattern, but a new name seldom drops the extension.
-        if PurePath(sources[0]).suffix and not PurePath(destination).suffix:
-            copied.warn_if_renamed(cluster.listener)
+        drops_extension = PurePath(paths[0]).suffix and not PurePath(destination).suffix
+        options = {"sudo": self.params.sudo, "may_rename": self.params.rename or not drops_extension}
+        try:
+            copy_files(handle, sources, destination, host=host, upload=upload, exclude=exclude, **options)
+        except RenameError:
+            source, target = self.params.file[0], self.params.output
+            raise UsageError(
+                printable(f"Did not copy {source}, because {target} could mean a file or a directory."),
+                hint=printable(
+                    f"For a directory, write {shlex.quote(f'{target}/')} instead. "
+                    "For the file's new name, add `--rename`."
+                ),
+            ) from None
         return 0
 
 

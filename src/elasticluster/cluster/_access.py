@@ -108,11 +108,9 @@ def upload(
     node: str | None,
     sudo: bool = False,
 ) -> None:
-    sources = [*map(_expand_user, list_paths(source))]
+    sources = _expand_sources(source)
     copy = partial(copy_files, handle, sources, destination, upload=True, exclude=exclude, sudo=sudo)
-    copied = use_node(handle, node, lambda host: copy(host=host))
-    if _is_list(source):
-        copied.warn_if_renamed(handle.listener)
+    use_node(handle, node, lambda host: copy(host=host))
 
 
 def download(
@@ -125,15 +123,14 @@ def download(
     sudo: bool = False,
 ) -> None:
     sources = list_paths(source)
+    given = sources if _is_list(source) else source  # an iterator can be read only once
     handle.block.note_download(node, sources, complete=False)
     copy = partial(
-        copy_files, handle, sources, _expand_user(destination), upload=False, exclude=exclude, sudo=sudo
+        copy_files, handle, given, _expand_user(destination), upload=False, exclude=exclude, sudo=sudo
     )
 
     def fetch(host: SshTarget) -> bool:
         copied = copy(host=host)
-        if _is_list(source):
-            copied.warn_if_renamed(handle.listener)
         if copied.dangling:
             _check_other_nodes(handle, host.name, copied.dangling)
         return copied.is_exact
@@ -145,7 +142,7 @@ def download(
 def hand_out(
     handle: Handle, source: StrPath | Sequence[StrPath], destination: StrPath, exclude: str | Sequence[str]
 ) -> GuestCopy:
-    sources = [*map(_expand_user, list_paths(source))]
+    sources = _expand_sources(source)
     copy = partial(upload_to_guests, handle, sources, destination, exclude=exclude)
     return use_node(handle, None, lambda host: copy(host=host))
 
@@ -173,6 +170,11 @@ def _check_other_nodes(handle: Handle, sender: str, targets: Sequence[str]) -> N
             f"To get them, call download({[*unsaved.paths]!r}, 'DIRECTORY/', node={name!r})."
         )
         handle.listener(Warned(printable(text)))
+
+
+def _expand_sources(source: StrPath | Sequence[StrPath]) -> StrPath | Sequence[StrPath]:
+    sources = [*map(_expand_user, list_paths(source))]
+    return sources if _is_list(source) else sources[0]
 
 
 def _is_list(source: StrPath | Sequence[StrPath]) -> bool:

@@ -8,10 +8,8 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from elasticluster.cluster._handle import Handle
-from elasticluster.engine.events import Listener, Warned
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
-from elasticluster.naming import printable
 
 _Path: TypeAlias = str | os.PathLike[str]
 
@@ -22,22 +20,11 @@ class Copied:
 
     Attributes:
         is_exact: false, after a warning, if the copy may be incomplete, as when files kept changing.
-        renamed: the only source and the destination, if that became its name instead of its directory.
         dangling: the missing targets of the copied links.
     """
 
     is_exact: bool = True
-    renamed: tuple[str, str] | None = None
     dangling: Sequence[str] = ()
-
-    def warn_if_renamed(self, tell: Listener) -> None:
-        if self.renamed:
-            source, target = self.renamed
-            text = (
-                f"Copied {source} to a file named {target}, because it is the only source. "
-                f"To copy into a directory, however many sources there are, write {target}/"
-            )
-            tell(Warned(printable(text)))
 
 
 def copy_files(
@@ -49,18 +36,21 @@ def copy_files(
     upload: bool,
     exclude: str | Sequence[str] = (),
     sudo: bool = False,
+    may_rename: bool = True,
 ) -> Copied:
     """Copy files and directories, creating missing directories. Progress goes to the cluster's listener.
 
     Args:
         sources: local paths for an upload, otherwise remote paths. Both may be shell patterns. A trailing
             slash selects a directory's contents.
-        destination: a directory, or the new name of a single file that is not given as a pattern. Remote
-            paths start in the home directory.
+        destination: a directory, or the new name of a single file that is not given as a pattern or in a
+            list. Remote paths start in the home directory.
         exclude: patterns in ``.gitignore`` syntax. Uploads also apply ``.elasticlusterignore`` files.
         sudo: root reads or writes the node's files.
+        may_rename: whether `destination` may be a file's new name.
 
     Raises:
+        RenameError: it would be, but `may_rename` is false. Nothing was changed.
         UsageError: a path or pattern is invalid, or a local source does not exist.
         ReadinessError: the node cannot be reached.
         ClusterError: the copy failed. Repeating it resumes it.
@@ -69,19 +59,22 @@ def copy_files(
 
     paths, target = check_paths(sources, destination, upload=upload)
     copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root" if sudo else "")
+    copier.may_rename = may_rename
     is_exact = copier.copy(paths, target, exclude)
-    renamed = (paths[0], target) if copier.new_name else None
-    return Copied(is_exact=is_exact, renamed=renamed, dangling=copier.dangling)
+    return Copied(is_exact=is_exact, dangling=copier.dangling)
 
 
 def check_paths(
     sources: _Path | Sequence[_Path], destination: _Path, *, upload: bool
 ) -> tuple[list[str], str]:
+    """Return the sources and the destination, which is a directory for a list of any length."""
     paths, target = list_paths(sources), os.fspath(destination)
     if not paths or "" in (paths if upload else [target]) or "\0" in "".join([*paths, target]):
         raise UsageError(
             f"Cannot copy {paths!r} to {target!r}; expected at least one source, and valid paths."
         )
+    if target and not (isinstance(sources, str | os.PathLike) or target.endswith("/")):
+        target += "/"
     return paths, target
 
 

@@ -58,6 +58,7 @@ class _Reply(TypedDict):
 
     rsync: NotRequired[bool]
     rejected: NotRequired[Line]
+    would_rename: NotRequired[bool]
 
 
 class _Listed(TypedDict):
@@ -84,7 +85,7 @@ class Copier(Transfer):
 
     Attributes:
         dangling: after the copy, the missing targets of its broken links.
-        new_name: after the copy, the file that the destination named, if it was not taken for a directory.
+        may_rename: whether the destination may be a single file's new name. If not, that raises RenameError.
     """
 
     def __init__(
@@ -92,7 +93,7 @@ class Copier(Transfer):
     ) -> None:
         super().__init__(target.name, listener, upload=upload)
         self.dangling: list[str] = []
-        self.new_name = ""
+        self.may_rename = True
         self._session: Session | None = None
         self._runner, self._target, self._user = runner, target, user
         self._has_rsync = self._rsync_skipped_files = self._is_cancelled = False
@@ -155,16 +156,14 @@ class Copier(Transfer):
         return self._copy_entries(_add_aliases(pending, listing))
 
     def _copy_entries(self, bases: Mapping[Entry, str]) -> dict[str, str]:
-        entries, single = [*bases], self._is_single
+        entries, single, may_rename = [*bases], self._is_single, self.may_rename
         if self._upload:
             args = {"destination": _strip_home(self._destination), "entries": entries, "single": single}
-            reply = self._request("prepare", args)
+            reply = self._request("prepare", {**args, "may_rename": may_rename})
             targets, links = reply["targets"], reply["links"]
         else:
-            targets, links = copier.prepare(self._destination, entries, single=single)
+            targets, links = copier.prepare(self._destination, entries, single=single, may_rename=may_rename)
         self._report_replaced_links(links, {file.path for file in targets})
-        if single and entries and targets and Path(targets[0].path).name != entries[0].path:
-            self.new_name = targets[0].path
         return self._send(bases, targets)
 
     def _describe(self, amount: str) -> str:
@@ -267,6 +266,8 @@ class Copier(Transfer):
             hint = "Copying needs Python 3 on the node, which `setup` installs." * (status == _NOT_FOUND)
             hint = self._suggest_root() if reason.endswith("Permission denied") else hint
             raise _create_error(f"The copy failed on {node}: {reason}", self._get_exit_code(), hint)
+        if common.get("would_rename") and not self.may_rename:
+            raise copier.RenameError
         if rejected := common.get("rejected"):
             hint = f"Of the node's variables, only ${', $'.join(copier.VARIABLES)} are expanded. {_ESCAPE}"
             raise UsageError(rejected, hint=hint if "$" in rejected else _ESCAPE)

@@ -302,11 +302,11 @@ def test_upload_and_download_round_trip(cluster, tmp_path, monkeypatch):
         cluster.download(tmp_path / "remote/b.log", tmp_path)
 
 
-def test_list_of_one_file_is_renamed_unless_the_destination_ends_in_a_slash(cluster, tmp_path):
+def test_destination_of_a_list_is_a_directory(cluster, tmp_path):
     (tmp_path / "a.csv").touch()
-    cluster.upload([tmp_path / "a.csv"], f"{tmp_path}/remote/")
-    cluster.download([tmp_path / "remote/a.csv"], tmp_path / "b.csv")
-    assert (tmp_path / "b.csv").is_file()
+    cluster.upload([tmp_path / "a.csv"], f"{tmp_path}/remote")
+    cluster.download([tmp_path / "remote/a.csv"], tmp_path / "run.1")
+    assert (tmp_path / "run.1/a.csv").is_file()
 
 
 def test_run_does_not_use_a_login_from_before_it(server, tmp_path, monkeypatch):

@@ -53,6 +53,10 @@ _NANOSECONDS = 10**9
 _SHARED = stat.S_ISGID | stat.S_IWGRP
 
 
+class RenameError(Exception):
+    """The destination is not a directory, and may not be the new name of the only file."""
+
+
 class Target(NamedTuple):
     """Where the receiver puts a file.
 
@@ -81,6 +85,7 @@ def prepare(
     entries: Sequence[Entry],
     *,
     single: bool,
+    may_rename: bool = True,
     select: Callable[[Path, Sequence[Entry]], dict[int, Entry]] = lambda _, entries: dict(enumerate(entries)),
 ) -> tuple[list[Target], dict[str, str]]:
     """Create the directories and links. For a `single` file, `destination` may be its new name.
@@ -93,6 +98,8 @@ def prepare(
     root = Path(destination).absolute()
     names_directory = destination.rpartition("/")[2] in ("", ".", "..") or root.is_dir()
     if single and len(entries) == 1 and stat.S_ISREG(entries[0].mode) and not names_directory:
+        if not may_rename:
+            raise RenameError
         _reject_unless_replaceable(root)
         root = root.resolve() if root.is_file() else root  # write through a link
         root, entries = root.parent, [entries[0]._replace(path=root.name)]
@@ -305,7 +312,10 @@ def _list(args: Any, expander: Expander, user: str, receipts: Receipts | None) -
 
 def _prepare(args: Any, expander: Expander, receipts: Receipts | None) -> None:
     destination = expander.expand_destination(args["destination"])
-    run = functools.partial(prepare, destination, [*map(Entry._make, args["entries"])], single=args["single"])
+    entries = [*map(Entry._make, args["entries"])]
+    run = functools.partial(
+        prepare, destination, entries, single=args["single"], may_rename=args["may_rename"]
+    )
     if receipts:
         targets, links = run(select=functools.partial(receipts.select, digests=args["digests"]))
         receipts.save()
@@ -352,6 +362,8 @@ if __name__ == "__main__":
         sys.exit("The data ended early")
     except SpellingError as problem:
         _reply(rejected=str(problem))
+    except RenameError:
+        _reply(would_rename=True)
     except OSError as failure:
         _reply(rsync=has_rsync())
         sys.exit(describe_error(failure))
