@@ -356,12 +356,14 @@ def test_hanging_price_list_does_not_block_a_start(site):
 def test_limits_are_rejected_if_power_off_would_destroy_data(site, cloud, key, safe):
     site.world.config["cloud/test"] = cloud
     site.template.update({"lifetime": "1h", key: 1})
+    site.world.config["cluster/a/frontend"] = {key: 1}
     for command in ("config check a", "start a --dry-run", "start a"):
         result = site.run(command)
         assert (result.code, f"{key}={safe} in [cluster/a/frontend]" in result.output) == (os.EX_CONFIG, True)
     site.world.config["cluster/a/frontend"] = {key: safe}
     site.ok("config check a")
     site.world.config["setup/test"]["compute_groups"] += ",glusterfs_server"
+    site.world.config["cluster/a/compute"] = {key: 1}
     assert "[cluster/a/compute]" in site.run("config check a").output
 
 

@@ -35,6 +35,8 @@ class Key:
         unused: a function that returns why the key has no effect on a node kind and what to do about it, or
             an empty string. Its argument holds the settings of the cloud, the cluster and that kind. It is
             called only if the key is set to a value other than its default.
+        reclaimable: whether setting this key lets the cloud reclaim the instances. Kinds that hold data or
+            the queue do not inherit such a key.
     """
 
     name: str
@@ -51,6 +53,7 @@ class Key:
     check: Callable[[Any, Mapping[str, Any]], str] | None = None
     words: tuple[str, ...] = ()
     unused: Callable[[Mapping[str, Any]], str] | None = None
+    reclaimable: bool = False
 
     @property
     def identifies(self) -> bool:

@@ -37,6 +37,7 @@ from elasticluster.config.problems import Problem, Report, did_you_mean
 from elasticluster.config.providers import is_available, load_cloud_keys, resolve_provider
 from elasticluster.config.reader import Entry, Section
 from elasticluster.config.setup_section import SetupSection, find_group_entries
+from elasticluster.config.spot import InheritedSpot, find_stateful_kinds
 from elasticluster.config.tables import (
     AUTOSCALER_KEYS,
     BAKE_WORKERS,
@@ -320,11 +321,16 @@ class TemplateResolver:
         table = self._collect_node_keys(counts, cloud)
         self._check_kind_sections(counts.kinds, table)
         shared = {name: entry for name, entry in node_entries(self._cluster).items() if name in table}
+        cloud_section = self._find_referenced("cloud")
+        spot = InheritedSpot(table.values(), cloud_section.entries if cloud_section else {}, shared)
+        on_demand = self._find_on_demand_kinds(counts, spot)
         needed_by: dict[str, list[str]] = {}
         kinds = {}
         for kind, count in counts.kinds.items():
             overrides = self._kind_sections.get(kind)
             entries = {**shared, **(overrides.entries if overrides else {})}
+            if kind in on_demand:
+                entries = spot.remove(entries)
             values, missing = parse_entries(table.values(), entries, self.report.problems)
             section = replace(self._cluster, entries=entries)
             check_values(table.values(), section, values, self.report.problems, cloud.args)
@@ -338,6 +344,23 @@ class TemplateResolver:
             message = f"missing required key (node kinds: {', '.join(affected)})"
             self.report.problems.append(self._cluster.problem(message, name))
         return kinds
+
+    def _find_referenced(self, kind: str) -> Section | None:
+        return self._sections.select_by_prefix(kind).get(self._cluster.text(kind))
+
+    def _find_on_demand_kinds(self, counts: Counts, spot: InheritedSpot) -> list[str]:
+        """Return the kinds that do not inherit Spot, and warn if that leaves none that does."""
+        setup = self._find_referenced("setup")
+        if not (spot.entries and setup):
+            return []
+        own = {kind: section.entries for kind, section in self._kind_sections.items()}
+        heirs = [kind for kind in counts.kinds if spot.reaches(own.get(kind, {}))]
+        roles = SetupSection(setup, self._cluster, [*counts.kinds], Report()).resolve(Login())
+        stateful = find_stateful_kinds(counts.kinds, roles, self._cluster.text("ssh_to"))
+        exempt = [kind for kind in heirs if kind in stateful]
+        if exempt == [*counts.kinds]:
+            self.report.warnings += spot.report_unused(exempt)
+        return exempt
 
     def _resolve_limits(
         self, counts: Counts, kinds: Mapping[str, KindTemplate], taken: Collection[str]

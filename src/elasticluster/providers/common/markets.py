@@ -25,7 +25,9 @@ SPOT_KEY = Key(
     "spot",
     "bool",
     words=(PREFER,),
-    help="whether to use Spot instances; `prefer` falls back to on-demand ones when Spot has no capacity",
+    reclaimable=True,
+    help="whether to use Spot instances; `prefer` falls back to on-demand ones when Spot has no capacity. "
+    "A kind that holds data or the queue uses them only if its own section says so",
 )
 RESERVATION = Key(
     "reservation",

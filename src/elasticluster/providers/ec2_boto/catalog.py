@@ -47,6 +47,7 @@ class Image:
     Attributes:
         architecture: for example ``x86_64`` or ``arm64``; empty if unknown.
         disk_size: root volume size in GiB; 0 if the image has no EBS root volume.
+        devices: the devices of all its EBS volumes.
         kept_devices: devices whose volumes are not deleted on termination by default.
         has_fees: whether license fees may apply, as for RHEL or an image from AWS Marketplace.
         owners: the owner's account ID, and its alias if it has one.
@@ -57,6 +58,7 @@ class Image:
     architecture: str = ""
     device: str = ""
     disk_size: int = 0
+    devices: tuple[str, ...] = ()
     kept_devices: tuple[str, ...] = ()
     has_fees: bool = False
     owners: tuple[str, ...] = ()
@@ -313,6 +315,7 @@ def _to_image(image: Mapping[str, Any]) -> Image:
         architecture=image.get("Architecture", ""),
         device=device if image.get("RootDeviceType", "ebs") == "ebs" else "",
         disk_size=disks.get(device, {}).get("VolumeSize", 0),
+        devices=tuple(disks),
         kept_devices=tuple(name for name, disk in disks.items() if not disk.get("DeleteOnTermination", True)),
         has_fees=bool(image.get("ProductCodes")) or image.get("PlatformDetails", "") not in _FREE_PLATFORMS,
         owners=tuple(filter(None, map(image.get, ("OwnerId", "ImageOwnerAlias")))),

@@ -77,7 +77,7 @@ TABLE = (
         r"|^UnsupportedOperation:.*([Hh]ttpTokens|IMDSv2)",
         CredentialsError,
         "Ask an account administrator for the IAM permissions listed in the manual. A policy may also "
-        "require `tags`, `imdsv2=required`, `boot_disk_encrypted=yes` or a specific region.",
+        "require `tags`, `imdsv2=required`, `boot_disk_kms_key` or a specific region.",
     ),
     Translation(
         r"^(Blocked|OptInRequired|PendingVerification):",

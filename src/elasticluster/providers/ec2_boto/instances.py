@@ -71,6 +71,7 @@ class Launch:
         keys: the nodes' configuration settings.
         base: the resolved ``image_id``, from which `image` may have been baked.
         assigns_addresses: whether the cloud can assign public IP addresses at launch.
+        encrypts_by_default: whether to encrypt the disks if ``boot_disk_encrypted`` is unset.
         metadata: the metadata service's options; empty for the cloud's defaults.
         interfaces: the network interfaces by flavor, if they are not the default one.
         reservation_market: the market type that the nodes' reservation requires, if any.
@@ -86,6 +87,7 @@ class Launch:
     key: str
     assigns_addresses: bool
     base: str = ""
+    encrypts_by_default: bool = False
     metadata: Mapping[str, Any] = field(default_factory=dict)
     interfaces: Mapping[str, Sequence[dict[str, Any]]] = field(default_factory=dict)
     reservation_market: str = ""
@@ -219,12 +221,14 @@ class Launch:
             "VolumeSize": int(keys.get("boot_disk_size") or self.image.disk_size),
             "VolumeType": keys.get("boot_disk_type"),
             "Iops": int(keys.get("boot_disk_iops") or 0),
-            "Encrypted": keys.get("boot_disk_encrypted"),
-            "KmsKeyId": keys.get("boot_disk_kms_key"),
         }
-        options = drop_empty(disk)
-        mappings = {device: options} if device and options else {}
-        mappings = {kept: {} for kept in self.image.kept_devices} | mappings
+        key = keys.get("boot_disk_kms_key")
+        is_encrypted = keys.get("boot_disk_encrypted", self.encrypts_by_default or bool(key))
+        encryption = drop_empty({"Encrypted": is_encrypted, "KmsKeyId": key})
+        others = (*self.image.kept_devices, *(self.image.devices if encryption else ()))
+        mappings = dict.fromkeys(others, encryption)
+        if device and (options := drop_empty(disk) | encryption):
+            mappings[device] = options
         return [
             {"DeviceName": name, "Ebs": disk | {"DeleteOnTermination": True}}
             for name, disk in mappings.items()

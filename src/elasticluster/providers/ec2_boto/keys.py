@@ -46,6 +46,11 @@ def _check_iops(iops: int, values: Mapping[str, Any]) -> str:
     return "requires boot_disk_type=io1, io2 or gp3" if unsupported else ""
 
 
+def _check_kms_key(key: str | None, values: Mapping[str, Any]) -> str:
+    conflict = key and values.get("boot_disk_encrypted") is False
+    return "cannot be combined with boot_disk_encrypted=no; remove one of them" if conflict else ""
+
+
 def check_reservation(reservation: str | None, values: Mapping[str, Any]) -> str:
     if reservation and not re.fullmatch(r"cr-[0-9a-f]+", reservation):
         return "expected the ID of a Capacity Reservation or a Capacity Block, such as cr-0123456789abcdef0"
@@ -69,6 +74,7 @@ _PRICE = Key(
     minimum=0,
     help="maximum hourly price of a Spot Instance, in US dollars",
     unused=_explain_unused_price,
+    reclaimable=True,
 )
 _TIMEOUT = Key(
     "timeout",
@@ -144,12 +150,16 @@ NODE_KEYS: tuple[Key, ...] = (
         help="provisioned IOPS for an io1, io2 or gp3 boot disk",
         check=_check_iops,
     ),
-    Key("boot_disk_encrypted", "bool", help="whether to encrypt the boot disk"),
+    Key(
+        "boot_disk_encrypted",
+        "bool",
+        help="whether to encrypt the nodes' disks and new volumes; defaults to `yes` on AWS",
+    ),
     Key(
         "boot_disk_kms_key",
         "str",
-        help="KMS key that encrypts the boot disk; defaults to the account's default key",
-        check=require_key("boot_disk_encrypted", "requires boot_disk_encrypted=yes"),
+        help="KMS key that encrypts the disks; defaults to the account's default key",
+        check=_check_kms_key,
     ),
     replace(CLOSE_TOGETHER, unused=_explain_unused_closeness),
     Key("placement_group", "str", help="existing placement group to launch the instances in"),

@@ -369,6 +369,7 @@ class BotoCloudProvider(BatchCloudProvider):
             groups=self._shared.get_group_ids(spec, uuid, self._catalog.resolve_vpc([spec], self.config)),
             key=self._shared.key_name(request),
             assigns_addresses=self._cloud.is_aws or (bool(subnets) and not self._cloud.is_openstack),
+            encrypts_by_default=self._cloud.is_aws,
             metadata=instances.AUTOSCALER_METADATA
             if request.identity
             else instances.build_metadata_options(keys, self._cloud),

@@ -45,6 +45,7 @@ _STATUSES = {"creating": VolumeStatus.PENDING, "error": VolumeStatus.ERROR}
 
 class Ec2Volumes(Volumes):
     _cloud: Cloud
+    _declines_encryption = False  # whether the node that the volumes were validated for has opted out
 
     def list_all(self) -> list[Volume]:
         disks = self._describe("tag-key", NAME)
@@ -55,6 +56,7 @@ class Ec2Volumes(Volumes):
         ]
 
     def validate(self, wanted: Mapping[VolumeSpec, Volume | None], server: NodeSpec) -> None:
+        self._declines_encryption = server.extra.get("boot_disk_encrypted") is False
         for spec, volume in wanted.items():
             if volume is None:
                 _check_type_and_size(spec)
@@ -65,7 +67,7 @@ class Ec2Volumes(Volumes):
                 )
 
     def create(self, spec: VolumeSpec, tags: Mapping[str, str], machine: Machine) -> None:
-        """Create a volume that is encrypted like the instance's boot disk."""
+        """Create a volume with the boot disk's key. On AWS, it is encrypted even if that disk is not."""
         disks = self._describe("attachment.instance-id", machine.id)
         encrypted = [disk for disk in disks if disk.get("Encrypted") and NAME not in get_tags(disk)]
         all_tags = {**self._cloud.tags, "Name": build_volume_name(spec.name, tags[OWNER]), **tags}
@@ -74,7 +76,7 @@ class Ec2Volumes(Volumes):
             "Size": spec.size,
             "VolumeType": spec.type or _DEFAULT_TYPE,
             "Iops": min(_IOPS, spec.size * _MAX_IOPS_PER_GB.get(spec.type, 0)),
-            "Encrypted": bool(encrypted),
+            "Encrypted": bool(encrypted) or (self._cloud.is_aws and not self._declines_encryption),
             "KmsKeyId": encrypted[0].get("KmsKeyId") if encrypted else None,
             "ClientToken": tags[FILE_SYSTEM],
             "TagSpecifications": [build_tag_spec("volume", all_tags)],

@@ -150,6 +150,7 @@ NODE_KEYS: tuple[Key, ...] = (
         "scheduling",
         "str",
         choices=("preemptible",),
+        reclaimable=True,
         help="set to `preemptible` for Spot VMs, unless `spot` is set",
         unused=lambda values: "spot takes precedence; remove one of them" if "spot" in values else "",
     ),

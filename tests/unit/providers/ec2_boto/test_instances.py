@@ -134,9 +134,16 @@ def test_boot_disk_is_deleted_on_termination() -> None:
 
 
 def test_boot_disk_is_encrypted_with_a_custom_kms_key() -> None:
-    asked = launch(boot_disk_encrypted=True, boot_disk_kms_key="alias/ours").parameters(0, 0, 1, ANY)
+    asked = launch(boot_disk_kms_key="alias/ours").parameters(0, 0, 1, ANY)
     (disk,) = asked["BlockDeviceMappings"]
     assert (disk["Ebs"]["Encrypted"], disk["Ebs"]["KmsKeyId"]) == (True, "alias/ours")
+
+
+def test_every_volume_of_the_image_is_encrypted() -> None:
+    image = replace(IMAGE, devices=("/dev/xvda", "/dev/sdf"))
+    asked = replace(launch(), image=image, encrypts_by_default=True).parameters(0, 0, 1, ANY)
+    encrypted = {disk["DeviceName"]: disk["Ebs"]["Encrypted"] for disk in asked["BlockDeviceMappings"]}
+    assert encrypted == {"/dev/xvda": True, "/dev/sdf": True}
 
 
 def test_extra_image_volumes_are_deleted_on_termination() -> None:
