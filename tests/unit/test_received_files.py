@@ -1,6 +1,8 @@
 """Which files a guest is given, and which of their own they keep."""
 
+import hashlib
 import io
+import json
 from pathlib import Path
 
 import pytest
@@ -86,3 +88,80 @@ def test_deleted_file_is_handed_out_again():
     Path("home/week1/task").unlink()
     assert hand_out() == []
     assert Path("home/week1/task").read_text() == "question"
+
+
+def write_notebook(path, *sources, python="3.12", outputs=()):
+    cells = [{"cell_type": "code", "source": source, "outputs": outputs} for source in sources]
+    Path(path).write_text(json.dumps({"cells": cells, "metadata": {"language_info": {"version": python}}}))
+
+
+def is_untouched():
+    return Receipts(Path("home")).are_untouched(("home", entry) for entry in Selection([]).scan(Path("home")))
+
+
+@pytest.fixture
+def notebook():
+    write_notebook("teacher/week1/task.ipynb", "x = 1\ny = 2")
+    hand_out()
+    return Path("home/week1/task.ipynb")
+
+
+def test_notebook_that_was_only_opened_is_untouched_and_gets_the_correction(notebook):
+    write_notebook(notebook, ["x = 1\n", "y = 2"], "", python="3.13")
+    assert is_untouched()
+    write_notebook("teacher/week1/task.ipynb", "x = 1\ny = 3")
+    assert hand_out() == []
+    assert notebook.read_text() == Path("teacher/week1/task.ipynb").read_text()
+
+
+def test_correction_saves_the_output_of_a_notebook_that_was_only_run(notebook):
+    write_notebook(notebook, "x = 1\ny = 2", outputs=["an hour of work"])
+    write_notebook("teacher/week1/task.ipynb", "x = 1\ny = 3")
+    assert hand_out() == []
+    assert "an hour of work" in Path("home/corrections/week1/task.before.ipynb").read_text()
+
+
+@pytest.mark.parametrize("text", ['{"cells": [{"cell_type": "code", "source": "answer"}]}', "[]", "{"])
+def test_edited_or_damaged_notebook_is_kept(notebook, text):
+    notebook.write_text(text)
+    assert not is_untouched()
+    write_notebook("teacher/week1/task.ipynb", "x = 1\ny = 3")
+    assert hand_out() == ["week1/task.ipynb"]
+    assert notebook.read_text() == text
+
+
+def test_receipt_from_an_earlier_release_protects_a_notebook_once_it_is_handed_out_again(notebook):
+    digest = hashlib.sha256(notebook.read_bytes()).hexdigest()
+    Path("home/.local/state/elasticluster/received.json").write_text(
+        json.dumps({str(notebook.resolve()): digest})
+    )
+    write_notebook(notebook, "x = 1\ny = 2", python="3.13")
+    assert hand_out() == []
+    write_notebook("teacher/week1/task.ipynb", "x = 1\ny = 3")
+    assert hand_out() == []
+    assert "y = 3" in notebook.read_text()
+
+
+@pytest.mark.parametrize("corrected", ["x = 1\ny = 3", "x = 1", "x = 1\ny = 2\nz = 3"])
+def test_correction_that_an_editor_overwrites_stays_within_reach_and_is_reported(notebook, corrected):
+    write_notebook("teacher/week1/task.ipynb", corrected)
+    hand_out()
+    write_notebook(notebook, corrected, "answer")
+    assert hand_out() == []
+
+    write_notebook(notebook, "x = 1\ny = 2", "answer")
+    assert (
+        Path("home/corrections/week1/task.ipynb").read_text() == Path("teacher/week1/task.ipynb").read_text()
+    )
+    assert hand_out() == ["week1/task.ipynb"]
+    assert "answer" in notebook.read_text()
+
+
+def test_later_correction_replaces_no_work_in_the_directory_of_corrections():
+    for text in ("second", "third", "fourth"):
+        Path("teacher/week1/task").write_text(text)
+        hand_out()
+        if text == "second":
+            Path("home/corrections/week1/task").write_text("answer")
+    copies = {path.name: path.read_text() for path in Path("home/corrections/week1").iterdir()}
+    assert copies == {"task": "answer", "task.1": "fourth"}

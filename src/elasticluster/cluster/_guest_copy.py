@@ -42,6 +42,7 @@ class GuestCopy:
         kept: after an upload, the paths where a guest's own version kept out the new one, by guest.
         untouched: after a download, those whose files are all as they were handed out.
         missing: after a download, the sources that a guest in `copied` lacks, by guest.
+        numbered: after a download, where the files went that differ from your copies, by guest.
         is_exact: false, after a warning, if files kept changing during the copy.
     """
 
@@ -50,6 +51,7 @@ class GuestCopy:
     kept: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     untouched: tuple[str, ...] = ()
     missing: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    numbered: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     is_exact: bool = True
 
 
@@ -142,7 +144,7 @@ def download_from_guests(
     host: SshTarget,
     exclude: str | Sequence[str] = (),
 ) -> GuestCopy:
-    """Copy each guest's files into ``destination/GUEST``, and report who has none.
+    """Copy each guest's files into ``destination/GUEST``, replacing nothing, and report who has none.
 
     Raises:
         UsageError: a path is invalid, or the cluster has no guests.
@@ -162,9 +164,13 @@ def download_from_guests(
         skipped=tuple(guest for guest in done if guest not in copied),
         untouched=tuple(guest for guest in copied if copied[guest].is_untouched),
         missing={guest: copied[guest].missing for guest in copied if copied[guest].missing},
+        numbered={guest: copied[guest].numbered for guest in copied if copied[guest].numbered},
         is_exact=batch.is_exact,
     )
     batch.report(Notice, "Collected", result.copied)
+    for path, guests in _invert(result.numbered).items():
+        if not any(name.startswith(".") for name in PurePosixPath(path).parent.parts):  # as for checkpoints
+            batch.report(Warned, f"Saved as {path}, because your copy differs", guests)
     batch.report(Warned, "Changed nothing that was handed out", result.untouched)
     for path, guests in _invert(result.missing).items():
         batch.report(Warned, f"Had no {path}", guests)

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import itertools
+import os
 import posixpath
 import stat
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Collection, Container, Iterator, Mapping
 from pathlib import Path
 
+from elasticluster._node.run import copier
 from elasticluster._node.run.sources import Listing
-from elasticluster._node.run.tree import Entry, hash_files
+from elasticluster._node.run.tree import Entry, hash_files, resolve
+from elasticluster._node.run.versions import identify, list_names
 from elasticluster.model import Json
 from elasticluster.ssh.copy import Copier
 from elasticluster.ssh.transfer import Stream
@@ -17,7 +21,11 @@ _HISTORIES = (".git", ".ipynb_checkpoints")  # an assignment's earlier versions 
 
 
 def hash_source(base: str, entry: Entry) -> str:
-    return hash_files([(f"{base}/{entry.path}", entry.size)])[0] if stat.S_ISREG(entry.mode) else ""
+    path = resolve(f"{base}/{entry.path}")
+    try:
+        return identify(path, Path(entry.path).suffix) if stat.S_ISREG(entry.mode) else ""
+    except OSError:  # sending it reports the cause
+        return ""
 
 
 class GuestUpload(Copier):
@@ -61,14 +69,19 @@ class GuestUpload(Copier):
 class GuestDownload(Copier):
     """Fetches a guest's files. A missing source is no error, and no copied link leads out of the copy.
 
+    Nothing in the destination is replaced, because it may be marked, or be the version that was on time.
+
     Attributes:
         has_files: after the copy, whether there was any file to fetch.
         is_untouched: after the copy, whether all files were as the guest had received them.
         missing: after the copy, the sources that the guest lacks.
+        numbered: after the copy, the numbered paths that new versions got, within the destination.
     """
 
     has_files = is_untouched = False
     missing: tuple[str, ...] = ()
+    numbered: tuple[str, ...] = ()
+    _listing: Listing
 
     def _list(self, *, missing_ok: bool) -> Listing:
         listing = super()._list(missing_ok=True)
@@ -86,7 +99,30 @@ class GuestDownload(Copier):
 
     def _copy(self, pending: Mapping[Entry, str], listing: Listing) -> dict[str, str]:
         """Copy nothing if the guest has no files, because an empty directory would look like a submission."""
+        self._listing = listing
         return super()._copy(pending, listing) if self.has_files else {}
+
+    def _copy_entries(self, bases: Mapping[Entry, str]) -> dict[str, str]:
+        places = _Places(Path(self._destination), self._listing.entries)
+        digests = self._hash_remote({entry: base for entry, base in bases.items() if places.has_rival(entry)})
+        chosen = {entry: places.choose(entry, digests.get(entry, "")) for entry in bases}
+        new = {entry: path for entry, path in chosen.items() if not os.path.lexists(places.root / path)}
+        entries = [entry._replace(path=path) for entry, path in new.items()]
+        targets, _ = copier.prepare(self._destination, entries, single=False)
+        skipped = self._send({entry: bases[entry] for entry in new}, targets)
+        self.numbered += tuple(
+            path
+            for entry, path in new.items()
+            if Path(path).name != Path(entry.path).name and entry.path not in skipped
+        )
+        return skipped
+
+    def _hash_remote(self, bases: Mapping[Entry, str]) -> dict[Entry, str]:
+        files = [(f"{base}/{entry.path}", entry.size) for entry, base in bases.items()]
+        digests = self._request("hash", {"files": files})["digests"] if files else []
+        if len(digests) != len(files):
+            raise self._reject("hash", f"expected {len(files)} digests")
+        return dict(zip(bases, digests, strict=True))
 
     def _request(
         self, verb: str, args: Json, *, write: Stream | None = None, read: Stream | None = None
@@ -94,6 +130,47 @@ class GuestDownload(Copier):
         reply = super()._request(verb, args, write=write, read=read)
         self.is_untouched = reply.get("is_untouched", self.is_untouched)
         return reply
+
+
+class _Places:
+    """Finds a path in `root` for each of a guest's entries: an identical copy, or else a free name."""
+
+    def __init__(self, root: Path, entries: Collection[Entry]) -> None:
+        self.root = root
+        self._directories = {Path(): Path()}
+        self._taken = {copier.fold_path(entry.path) for entry in entries}
+        for entry in entries:
+            if stat.S_ISDIR(entry.mode):
+                self._directories[Path(entry.path)] = Path(self.choose(entry))
+
+    def has_rival(self, entry: Entry) -> bool:
+        """Return whether only a file's digest can tell if it has been collected before."""
+        existing = itertools.takewhile(os.path.lexists, (self.root / name for name in self._list(entry)))
+        return stat.S_ISREG(entry.mode) and any(path.lstat().st_size == entry.size for path in existing)
+
+    def choose(self, entry: Entry, digest: str = "") -> str:
+        paths = ((name, self.root / name) for name in self._list(entry))
+        return next(
+            str(name) for name, path in paths if not os.path.lexists(path) or _is_copy(path, entry, digest)
+        )
+
+    def _list(self, entry: Entry) -> Iterator[Path]:
+        """Yield the possible paths, without the numbered ones that the guest's other files need."""
+        wanted = Path(entry.path)
+        for name in list_names(wanted):
+            if name == wanted or copier.fold_path(str(name)) not in self._taken:
+                yield self._directories[wanted.parent] / name.name
+
+
+def _is_copy(path: Path, entry: Entry, digest: str) -> bool:
+    info = path.lstat()
+    if stat.S_IFMT(info.st_mode) != stat.S_IFMT(entry.mode):
+        return False
+    if entry.link:
+        return os.readlink(path) == entry.link  # noqa: PTH115 - a Path would normalize the target
+    if stat.S_ISDIR(entry.mode):
+        return True
+    return info.st_size == entry.size and bool(digest) and hash_files([(path, entry.size)]) == [digest]
 
 
 def _leads_to(link: Entry, paths: Container[str]) -> bool:

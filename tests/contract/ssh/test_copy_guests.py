@@ -105,6 +105,50 @@ def test_week_with_a_correction_a_late_student_and_a_missing_submission(course):
     assert (result.skipped, result.missing) == ((), {"ada": ("week1/data.csv",)})
 
 
+def test_collecting_again_keeps_the_marks_and_the_version_that_was_on_time(course):
+    course.hand_out("week1")
+    Path("home/alan/week1/task").write_text("on time")
+    course.collect("week1")
+    Path("work/ada/week1/task").write_text("marked")
+    Path("home/alan/week1/task").write_text("delayed")
+    course.enroll("ada", "alan", "emmy")
+    course.hand_out("week1")
+    assert course.collect("week1").numbered == {"ada": ("week1/task.1",), "alan": ("week1/task.1",)}
+    assert "Saved as week1/task.1, because your copy differs (2 of 3): ada, alan" in course.read(Warned)
+    files = {name: Path("work", name).read_text() for name in list_files("work") if "task" in name}
+    assert files == {
+        "ada/week1/task": "marked",
+        "ada/week1/task.1": "week1/task",
+        "alan/week1/task": "on time",
+        "alan/week1/task.1": "delayed",
+        "emmy/week1/task": "week1/task",
+    }
+
+    before = list_files("work")
+    assert not course.collect("week1").numbered
+    assert list_files("work") == before
+
+
+def test_no_link_directory_or_numbered_file_of_a_guest_replaces_a_collected_file(course):
+    course.enroll("ada")
+    create("week1/notes", "week1/part/a")
+    course.hand_out("week1")
+    course.collect("week1")
+    before = {name: Path("work", name).read_text() for name in list_files("work")}
+    week = Path("home/ada/week1")
+    (week / "task").unlink()
+    (week / "task").symlink_to("data.csv")
+    (week / "notes").unlink()
+    (week / "part").rename(week / "notes")
+    create(f"{week}/part", f"{week}/data.csv", f"{week}/data.1.csv")
+    numbered = course.collect("week1").numbered["ada"]
+    assert sorted(numbered) == ["week1/data.2.csv", "week1/notes.1", "week1/part.1", "week1/task.1"]
+    assert {name: Path("work", name).read_text() for name in before} == before
+    assert Path("work/ada/week1/notes.1/a").is_file()
+    assert Path("work/ada/week1/data.1.csv").read_text() == f"{week}/data.1.csv"
+    assert not course.collect("week1").numbered
+
+
 def test_single_file_goes_into_a_directory_that_a_guest_lacks(course):
     course.hand_out("week1/task", "week2")
     course.hand_out("week1/data.csv", "week2/new.csv")
