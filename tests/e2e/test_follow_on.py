@@ -161,7 +161,7 @@ def check_problems_are_reported(user, cluster, system):
     )
     done = user.run("run", "--on", cluster, *args)
     user.ssh(f"{system.delete_all}; rm -r elasticluster-runs", cluster)
-    assert done.returncode == 0, done.stderr
+    assert done.returncode == 255, done.stderr
     for expected in ("failed: exit code 3", "(away.sh) ran in /tmp,", "cannot start", "without"):
         assert expected in done.stderr, done.stderr
 
@@ -215,7 +215,7 @@ b=$(sbatch --parsable --dependency=afterok:$a --wrap true)
 sbatch --dependency=afterok:$b --wrap true"""
     done = user.run("run", "--on", cluster, *write_project(job=script))
     user.ssh(f"{system.delete_all}; rm -r elasticluster-runs", cluster)
-    assert (done.returncode, "DependencyNeverSatisfied" in done.stderr) == (0, True), done.stderr
+    assert (done.returncode, "DependencyNeverSatisfied" in done.stderr) == (255, True), done.stderr
 
 
 def check_job_that_resubmits_itself_is_cancelled(user, cluster, system):

@@ -137,6 +137,22 @@ def make_unreachable(world, name):
 # run
 
 
+@pytest.mark.parametrize(
+    ("option", "code", "states"), [("", 255, PAUSED), ("--allow-failed-jobs", 0, DESTROYED)]
+)
+def test_failed_follow_on_job_fails_the_run(world, option, code, states):
+    Path("job.sh").write_text("true\n")
+    set_scheduler(world, jobs=[{**IN_SCRATCH, "directory": "/home/ubuntu", "error": "exit code 3"}])
+    assert (world.run(f"run a job.sh {option}").code, list_states(world)) == (code, states)
+
+
+def test_script_for_another_scheduler_is_not_submitted_to_a_role_that_declares_no_directives(world):
+    Path("job.sh").write_text("#SBATCH --array=1-100\ntouch ~/submitted\n")
+    result = world.run("run a job.sh")
+    assert (result.code, "#SBATCH" in result.output, list_states(world)) == (255, True, DESTROYED)
+    assert not Path.home().joinpath("submitted").exists()
+
+
 @pytest.mark.parametrize("answer", [REFUSED, RESET], ids=["refused", "unknown"])
 @pytest.mark.full
 def test_run_keeps_its_cluster_until_the_uploads_have_finished(world, uploads, answer):

@@ -124,10 +124,17 @@ def test_worker_is_kept_while_a_detached_run_links_to_its_disk(world):
     assert world.run("remove-node --yes a compute001").code == 1
 
 
-@pytest.mark.full
-def test_new_files_behind_a_circular_link_keep_the_cluster(world):
-    Path("job.sh").write_text("echo 42 >../result; ln -s .. up\n")
-    assert "link up" in world.ok("run a job.sh")
+def test_new_files_in_the_home_directory_are_fetched_before_the_cluster_is_destroyed(world):
+    Path("job.sh").write_text("mkdir ~/project; echo 42 | tee ../result ~/project/answer; ln -s .. up\n")
+    world.ok("run a job.sh --results out")
+    assert sorted(path.name for path in Path("out").rglob("*") if path.is_file()) == ["answer", "result"]
+    assert not world.records()
+
+
+def test_new_file_of_another_user_keeps_the_cluster(world):
+    Path("job.sh").write_text("true\n")
+    world._patch.setattr(world.nodes, "list_new_files", lambda *_: [["/home/bob/notes", 1, 1, 1]])
+    assert "/home/bob/notes" in world.run("run a job.sh").output
     assert [record.paused for record in world.records().values()] == [True]
 
 

@@ -1,8 +1,10 @@
 """Simulated nodes: their disks, their scheduler, and the outcome of SSH and Ansible on them."""
 
 import contextlib
+import json
 import re
 import subprocess
+import time
 from collections import defaultdict
 from dataclasses import replace
 
@@ -55,6 +57,7 @@ class Nodes:
         disks: contents of volumes, by file system UUID; `new_disk` for all others.
         jobs: IDs of the instances that run a job. A job ends when its node is drained.
         homes: IDs of the instances that serve /home.
+        files: whether each file in /home is a colleague's, and its time, by instance ID and path.
         chosen_home_server: the node that exports /home if the record names none, as Ansible would decide.
         mounts: mount points of volumes, by cluster name.
         schedulers: the schedulers of elastic clusters, by cluster name.
@@ -64,7 +67,7 @@ class Nodes:
     def __init__(self, patch, on_call):
         self.disks, self.new_disk = {}, ZEROS
         self.jobs, self.homes, self.mounts = set(), set(), {}
-        self.chosen_home_server = None
+        self.chosen_home_server, self.files = None, defaultdict(dict)
         self.setup_fails = self.disks_hidden = False
         self.schedulers, self.broken = defaultdict(lambda: Scheduler(self)), set()
         self._on_call = on_call
@@ -86,6 +89,9 @@ class Nodes:
         words = command.argv
         if b'"targets"' in command.stdin:  # a search for results on the node's own disks
             return '{"paths": []}'
+        if b'"others_only"' in command.stdin:  # a search for new files in /home
+            files = self.list_new_files(target.instance_id, json.loads(command.stdin))
+            return json.dumps({"files": files, "now": int(time.time() * 10**9)})
         if "format-volume" in words:
             uuid, _, step, *_ = words[words.index("format-volume") + 1 :]
             if self.disks_hidden:
@@ -95,6 +101,23 @@ class Nodes:
             if step == "format":
                 self.disks[uuid] = EXT4
         return ""
+
+    def write_file(self, key, path, *, is_colleagues=False):
+        """Return the file's time."""
+        self.files[key][path] = (is_colleagues, int(time.time() * 10**9))
+        return self.files[key][path][1]
+
+    def list_new_files(self, key, request):
+        """A run's start is the time of a real file, so its search ignores the simulated clock."""
+        return [
+            [path, 1, changed, changed]
+            for path, (is_colleagues, changed) in self.files[key].items()
+            if (
+                is_colleagues
+                if request["others_only"]
+                else changed >= request["since"] or path in request["paths"]
+            )
+        ]
 
     def _simulate_script(self, function, script):
         def call(settings, cluster, ask, *args):

@@ -30,6 +30,10 @@ BEHAVIORS = [
     "link_to_scratch",
     "link_to_tmp",
     "leave_dangling_link",
+    "write_to_home",
+    "write_next_to_directory",
+    "install_packages",
+    "meet_colleagues_file",
 ]
 TMP_RESULT = "/tmp/simulated-worker/result"  # noqa: S108 - only the text of a link
 
@@ -228,7 +232,24 @@ class Runs:
             site.data.write(JOB, worker)
         if not (server.work / "out").is_symlink():
             self._leave_link(server.work / "out", worker, storage and storage.scratch)
+        self._write_outside(server)
         script.on_end()
+
+    def _write_outside(self, server):
+        site, script = self._site, self.script
+        home = self._record.node(self._record.home_server).instance_id
+        places = {"write_to_home": Path.home() / "project", "write_next_to_directory": server.root}
+        if directory := places.get(script.behavior):
+            directory.mkdir(exist_ok=True)
+            (directory / "result").write_text("44\n")
+            site.data.write(HOME, home, script.results / (directory / "result").resolve().relative_to("/"))
+        elif script.behavior == "install_packages":
+            for name in ("env/pyvenv.cfg", "env/lib/result", ".cache/pip/result"):
+                (Path.home() / name).parent.mkdir(parents=True, exist_ok=True)
+                (Path.home() / name).touch()
+        elif script.behavior == "meet_colleagues_file" and self._record.name != "block":
+            site.nodes.write_file(home, "/home/colleague/notes", is_colleagues=True)
+            site.data.write(HOME, home)
 
     def _leave_link(self, link, worker, scratch):
         data, behavior = self._site.data, self.script.behavior

@@ -4,7 +4,17 @@ import math
 import warnings
 from pathlib import Path
 
-from tests.simulation import alerts, backups, classroom, console, edits, reports, reruns, worker_images
+from tests.simulation import (
+    alerts,
+    backups,
+    blocks,
+    classroom,
+    console,
+    edits,
+    reports,
+    reruns,
+    worker_images,
+)
 from tests.simulation.data import HOME, JOB, SCRATCH, UPLOAD
 from tests.simulation.faults import Fault
 from tests.simulation.job_output import JobOutput
@@ -35,6 +45,7 @@ TURNS = [
     "end_and_restart",
     *alerts.TURNS,
     *backups.TURNS,
+    *blocks.TURNS,
     *classroom.TURNS,
     *console.TURNS,
     *edits.TURNS,
@@ -64,6 +75,7 @@ class Semester(LongLived, Sequence):
         self.outlive_controller = JobOutput(self).outlive_controller
         self.teach_class = classroom.Classroom(self).teach_class
         self.rely_on_backups = backups.Backups(self).rely_on_backups
+        self.fail_in_block = blocks.Blocks(self).fail_in_block
         self.use_console = console.Console(self).use_console
         self.edits = edits.Edits(self)
         self.fail_edit = self.edits.fail_edit
@@ -500,7 +512,10 @@ class Semester(LongLived, Sequence):
         options = [option for option in RUN_OPTIONS if self.chance(0.3)]
         step = self.run(" ".join([f"run b {path} --results {script.results}", *options]), crash)
         harmless = ["", "cancel_own_job", "link_through_two_links", "leave_dangling_link"]
+        harmless += ["write_to_home", "write_next_to_directory", "install_packages"]
         harmless += ["retry_job"] * ("--allow-failed-jobs" in options)
+        has_failed_job = script.behavior == "retry_job" and "--allow-failed-jobs" not in options
+        assert step.result.code or not has_failed_job, "a run succeeds although a follow-on job has failed"
         is_clean = step.result.code == 0 and self.is_reliable and script.behavior in harmless
         is_clean &= "--fetch misspelled" not in options
         self.end_faults()

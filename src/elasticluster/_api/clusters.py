@@ -41,6 +41,7 @@ def start(
     nodes: Mapping[str, int] | None = None,
     overrides: Mapping[str, object] | None = None,
     keep_failed: bool = False,
+    keep_on_error: bool = True,
     change_hosts: bool = False,
     change_flavors: bool = False,
     **options: Unpack[_Options],
@@ -48,7 +49,8 @@ def start(
     """Start a cluster from a template, and return it once it is ready for jobs.
 
     Like ``elasticluster start``, this repairs or resumes a cluster that already has the name. In a ``with``
-    statement, the end of the block destroys the cluster only if this call created it.
+    statement, the end of the block destroys the cluster only if this call created it, or if an earlier block
+    that failed has left it behind.
 
     Args:
         template: name of a ``[cluster/NAME]`` section.
@@ -57,6 +59,8 @@ def start(
         overrides: values that replace the template's, as for ``--set``: ``{"compute.flavor": "m7i.large"}``.
         keep_failed: if a new cluster fails to start or is interrupted, leave it to the template's
             ``start_failure`` instead of destroying it.
+        keep_on_error: if the ``with`` block ends in an error, pause the cluster instead of destroying new
+            files in its ``/home``. A test suite can turn this off.
         change_hosts: consent to the changes that setup makes on existing hosts.
         change_flavors: start the nodes of a paused cluster on the template's flavors, keeping their disks.
         **options: `config`, `storage` and `progress`, as for :func:`load`.
@@ -80,6 +84,7 @@ def start(
     cluster = session.attach(workflow.cluster)
     block = Handle.of(cluster).block
     block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused
+    block.keep_on_error = keep_on_error
     try:
         with use_options(session.flags):
             workflow.run(change_hosts=change_hosts, change_flavors=change_flavors)

@@ -10,12 +10,19 @@ import contextlib
 import glob
 import json
 import os
-import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from elasticluster._node.run.links import JOB_DIRECTORIES, RUNS, find_home, identify, list_homes, reach
+from elasticluster._node.run.links import (
+    JOB_DIRECTORIES,
+    RUNS,
+    find_home,
+    identify,
+    list_homes,
+    list_network_mounts,
+    reach,
+)
 from elasticluster._node.run.tree import is_within, resolve
 from elasticluster.playbooks.nodelib import report
 
@@ -25,8 +32,6 @@ RUN_LINKS = f"~/{RUNS}/*"
 INTERNAL = (JOB_DIRECTORIES, "lost+found")
 SOFTWARE = (Path("/etc"), Path("/opt"), Path("/usr"))  # a worker that a job waited for has just installed it
 SERVICES = ("systemd-private-", "snap-private-tmp")  # unreadable directories that each boot adds to /tmp
-NETWORK_RE = re.compile(r"nfs4?|cifs|smb3|ceph|lustre|beegfs|pvfs2|virtiofs|9p|fuse\..*")
-MOUNTS = Path("/proc/self/mounts")
 
 
 class Disks:
@@ -85,11 +90,6 @@ def is_installed(path: Path) -> bool:
     with contextlib.suppress(OSError):
         return (is_within(path, *SOFTWARE) or path.name.startswith(SERVICES)) and path.stat().st_uid == 0
     return False
-
-
-def list_network_mounts() -> list[Path]:
-    mounts = (line.split() for line in os.fsdecode(MOUNTS.read_bytes()).splitlines())
-    return [Path(path.replace(r"\040", " ")) for _, path, kind, *_ in mounts if NETWORK_RE.fullmatch(kind)]
 
 
 def main(

@@ -41,9 +41,9 @@ class RunJob(Command):
     name = "run"
     description = (
         "Start a cluster, submit a script, show its output, wait for any jobs that it submits, fetch the "
-        "files that they created or changed in the working directory, and destroy the cluster. Ctrl-C "
+        "files that they created or changed in your home directory, and destroy the cluster. Ctrl-C "
         "cancels the jobs; closing the terminal detaches. The exit code is the script's, or "
-        f"{_FAILED} if ElastiCluster fails."
+        f"{_FAILED} if a job that it submitted or ElastiCluster fails."
     )
     example = "elasticluster run slurm job.sh --upload data --results out -- 42"
     takes_rest = True
@@ -79,7 +79,7 @@ class RunJob(Command):
         parser.add_argument(
             "--allow-failed-jobs",
             action="store_true",
-            help="Only list the submitted jobs that fail, as when the script retries them.",
+            help="Succeed even if submitted jobs fail, as when the script retries them.",
         )
         parser.add_argument("--keep", action="store_true", help="Keep the cluster and the job's directory.")
         parser.add_argument("--detach", action="store_true", help="Submit, print the run's name and exit.")

@@ -38,8 +38,9 @@ class JobResult:
     """The outcome of :meth:`Cluster.run`.
 
     Attributes:
-        exit_code: that of the script, or of an array's first failed task; 255 if there is none.
-        error: why the job did not run to completion, or empty.
+        exit_code: that of the script, or of an array's first failed task. It is 255 if there is none, or if
+            the script has succeeded but a follow-on job has not.
+        error: why the work was not completed, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: one message for each follow-on job that failed, cannot start, or ran outside the working
             directory, and for each node whose uploads a bucket refuses. The end of a ``with`` block then

@@ -21,6 +21,7 @@ from elasticluster.engine.limits.enforce import arm_timers
 from elasticluster.engine.limits.timers import resume_idle_detection
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.removal.links import find_link_targets, hold_results
+from elasticluster.engine.removal.new_files import NewFiles
 from elasticluster.engine.removal.unsaved import (
     Unsaved,
     check_nodes,
@@ -68,22 +69,24 @@ class Losses:
     Attributes:
         results: a clause about the results that have not been fetched.
         nodes: the data that only one node holds, by node name.
+        new_files: the files in a ``/home`` that is deleted with the cluster.
         links_to_tmp: whether the `results` may link to files that a pause would erase, on any node.
     """
 
     results: str = ""
     jobs: Jobs = field(default_factory=Jobs)
     nodes: Mapping[str, Unsaved] = field(default_factory=dict)
+    new_files: NewFiles = field(default_factory=NewFiles)
     links_to_tmp: bool = False
 
     def __bool__(self) -> bool:
-        return bool(self.results or self.jobs.description or self.nodes)
+        return bool(self.results or self.jobs.description or self.nodes or self.new_files)
 
     def __str__(self) -> str:
         nodes = [f"{name} may hold unsaved data: {unsaved}" for name, unsaved in self.nodes.items()]
         if rest := [*self.nodes][_MAX_LISTED:]:
             nodes[_MAX_LISTED:] = [f"so may {format_names(rest)}"]
-        return "; ".join(filter(None, (self.results, self.jobs.description, *nodes)))
+        return "; ".join(filter(None, (self.results, str(self.new_files), self.jobs.description, *nodes)))
 
     @property
     def uploads(self) -> dict[str, str]:

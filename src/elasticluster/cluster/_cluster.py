@@ -152,6 +152,11 @@ class Cluster(DictAccessMixin):
         "_handle.listener", "Receives progress events (:mod:`elasticluster.engine.events`)."
     )
 
+    keep_on_error: bool = forward(
+        "_handle.block.keep_on_error",
+        "Whether a failed ``with`` block keeps the cluster for its new files.",
+    )
+
     name: str = alias("_handle.settings.name", "Unique cluster name.")
     uuid: str = alias("_handle.settings.uuid", "Unique ID used to tag all of the cluster's cloud resources.")
     template: str = alias("_handle.settings.template", "Template name; defaults to the cluster name.")
@@ -767,8 +772,8 @@ class Cluster(DictAccessMixin):
     def __enter__(self) -> Self:
         """Destroy the cluster at the end of the block, if this object created it.
 
-        If it has unfinished jobs or a download failed, it is paused instead, with a
-        :class:`ClusterKeptWarning`.
+        It is paused instead, with a :class:`ClusterKeptWarning`, if it has unfinished jobs, if a download
+        failed, or if the block ends in an error and leaves new files in ``/home``.
         """
         _with.enter(self._handle)
         return self
@@ -941,7 +946,7 @@ class Cluster(DictAccessMixin):
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
             fetch: patterns in ``.gitignore`` syntax for the results to fetch; all of them by default.
-            allow_failed_jobs: only list the submitted jobs that fail, as when the script retries them.
+            allow_failed_jobs: succeed even if submitted jobs fail, as when the script retries them.
             keep: keep the job's working directory.
 
         Raises:

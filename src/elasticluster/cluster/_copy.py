@@ -61,6 +61,7 @@ def copy_files(
     copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root" if sudo else "")
     copier.may_rename = may_rename
     is_exact = copier.copy(paths, target, exclude)
+    handle.block.note_saved(copier.copied, uploaded=upload)
     return Copied(is_exact=is_exact, dangling=copier.dangling)
 
 

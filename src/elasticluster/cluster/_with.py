@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import math
+import time
 from dataclasses import replace
 from pathlib import Path
 
@@ -17,9 +19,15 @@ from elasticluster.cluster._cleanup import (
     keep,
 )
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.engine.interfaces.systems import HOME
+from elasticluster.engine.removal.losses import find_data
+from elasticluster.engine.removal.new_files import NANOSECONDS, NewFiles, find_new_files, is_home_deleted
 from elasticluster.engine.storage.scratch import is_below, is_temporary, list_scratch_mounts
 from elasticluster.exceptions import BackupError, ClusterNotFound
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, KeptFiles
+
+_MAX_CLOCK_ERROR = 86400  # seconds between this computer and the nodes
+_MAX_STORED = 500  # paths in the record
 
 
 class ClusterKeptWarning(UserWarning):
@@ -27,14 +35,17 @@ class ClusterKeptWarning(UserWarning):
 
 
 def enter(handle: Handle) -> None:
-    handle.block.enter(Path(handle.known_hosts_file).parent, is_new=handle.read() is None)
+    stored = handle.read()
+    was_kept = bool(stored and stored.kept_files)
+    handle.block.enter(Path(handle.known_hosts_file).parent, is_new=stored is None, was_kept=was_kept)
 
 
 def leave(handle: Handle, error: BaseException | None) -> str:
     """End a block, which may have raised `error`. Return a warning if the cluster may still be billed."""
     block = handle.block
+    has_failed = error is not None and not (isinstance(error, SystemExit) and not error.code)
     try:
-        return _end(handle, block) if block.exit() else ""
+        return _end(handle, block, has_failed=has_failed) if block.exit() else ""
     except BackupError as failure:  # it says what has become of the cluster
         if error is None:
             raise
@@ -47,7 +58,7 @@ def leave(handle: Handle, error: BaseException | None) -> str:
         return f"{failure}\n{warning}"  # do not mask the block's own exception
 
 
-def _end(handle: Handle, block: Block) -> str:
+def _end(handle: Handle, block: Block, *, has_failed: bool) -> str:
     """Destroy, pause or keep the cluster, and return a warning unless that is what the caller expects."""
     if not (block.created or block.reused):
         return ""
@@ -57,12 +68,17 @@ def _end(handle: Handle, block: Block) -> str:
             stack.enter_context(handle.lock(Wait.ANYONE, IfChanged.RELOAD))
         except ClusterNotFound:  # it was stopped in the block, or never started
             return ""
-        ends = block.created or block.resumed
+        may_destroy = block.created or handle.record.kept_files is not None
+        ends, searched = may_destroy or block.resumed, time.time()
         losses = _check(handle, block) if ends else Losses()
-        if block.created and not losses:
-            handle.cluster.stop()
-            return ""
-        reasons = filter(None, ("" if block.created else "it existed before", str(losses)))
+        if may_destroy:
+            losses = replace(losses, new_files=_find_unsaved_files(handle, block, has_failed=has_failed))
+            if not losses:
+                handle.cluster.stop()
+                return ""
+        reasons = filter(None, ("" if may_destroy else "it existed before", str(losses)))
+        if may_destroy and not is_paused(handle.record):
+            _store_kept_files(handle, block, losses.new_files, searched, has_failed=has_failed)
         details = keep(handle, losses, pause=ends and (block.created or not losses.jobs.description))
     state = "is paused" if is_paused(handle.record) else "is still running"
     return (
@@ -80,7 +96,55 @@ def suggest_next_steps(cluster: ClusterRecord, block: Block) -> str:
         for run in cluster.runs:
             attach = CommandLine("run", "--attach", run.name)
             lines.append(f"To get the results of {run.script}: {attach}")
+        if cluster.kept_files:
+            lines.append("A later block destroys it, once these files are downloaded or deleted.")
         return "\n".join([*lines, f"To {effect}: {CommandLine('stop', cluster.name)}"])
+
+
+def _find_unsaved_files(handle: Handle, block: Block, *, has_failed: bool) -> NewFiles:
+    """Return the files in ``/home`` that only the cluster has. A successful block gives up its own."""
+    record, kept = handle.record, handle.record.kept_files
+    counts_own = has_failed and block.keep_on_error
+    if not (counts_own or kept) or not is_home_deleted(record, handle.context()):
+        return NewFiles()
+    kept = kept or KeptFiles(since=block.entered)
+    earliest = int(kept.since - _MAX_CLOCK_ERROR) * NANOSECONDS
+    found = find_new_files(record, handle.context(), earliest, paths=kept.paths)
+    named, until = {*kept.paths}, math.inf if counts_own else block.entered
+    files = [
+        file
+        for file in found.files
+        if (file.changed >= kept.since or file.path in named)
+        and file.changed < until
+        and not block.is_saved(file.path, file.size, file.mtime)
+    ]
+    return NewFiles(files, found.error if record.has_worked else "")
+
+
+def _store_kept_files(
+    handle: Handle, block: Block, found: NewFiles, searched: float, *, has_failed: bool
+) -> None:
+    """Let a later block destroy a cluster that a failed one leaves, if it can find all that is unsaved."""
+    kept = handle.record.kept_files
+    if has_failed and not _is_searchable(handle, block):
+        kept = None
+    elif has_failed and (found.error or len(found.paths) > _MAX_STORED or not block.keep_on_error):
+        kept = kept or KeptFiles(since=block.entered)
+    elif has_failed:
+        kept = KeptFiles(since=searched, paths=tuple(found.paths))
+    if kept != handle.record.kept_files:
+        handle.save(replace(handle.record, kept_files=kept))
+
+
+def _is_searchable(handle: Handle, block: Block) -> bool:
+    """Return whether the block's results can only be in ``/home``, or in places that the record names."""
+    record, context = handle.record, handle.context()
+    elsewhere = (
+        path for _, path in block.failed_downloads if path.startswith("/") and not is_below(path, HOME)
+    )
+    if block.missed_results or any(elsewhere) or not is_home_deleted(record, context):
+        return False
+    return not any(data.movable for data in find_data(record, context))  # such as a parallel file system
 
 
 def _find_unsaved_results(handle: Handle, block: Block) -> str:

@@ -228,6 +228,10 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""
         return jobs.find_job_script(self._settings, cluster)
 
+    def list_directives(self, job_script: Path) -> Sequence[str]:
+        """Return the prefixes, such as ``#PBS``, that the role with this ``files/job.py`` declares."""
+        return jobs.list_directives(self._settings, job_script)
+
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         members = group_members([node for node in cluster.nodes if node.staying], self._settings)
         return [

@@ -18,3 +18,8 @@ def find_job_script(settings: Settings, cluster: ClusterRecord) -> tuple[str, Pa
         if (system.folder / JOB_SCRIPT).is_file() and members[system.answers]:
             return members[system.answers][0], system.folder / JOB_SCRIPT
     return None
+
+
+def list_directives(settings: Settings, job_script: Path) -> tuple[str, ...]:
+    """Return the directives that the role of a job script declares."""
+    return next((item.directives for item in settings.systems if item.folder / JOB_SCRIPT == job_script), ())

@@ -110,6 +110,7 @@ class System:
         footprint: what must be undone when an existing host is released.
         power_off: how the system is shut down at a spending limit; None if the role does not specify it.
         formats: the format of each variable that has one, as a key of :data:`FORMATS`.
+        directives: the prefixes of the job script lines that its scheduler reads; empty if not declared.
     """
 
     name: str
@@ -133,6 +134,7 @@ class System:
     footprint: Footprint = field(default_factory=Footprint)
     power_off: PowerOffRules | None = None
     formats: Mapping[str, str] = field(default_factory=dict)
+    directives: tuple[str, ...] = ()
 
     @property
     def is_bundled(self) -> bool:
@@ -435,6 +437,7 @@ def _build_schema() -> Any:
             Optional("openable_ports", default=[]): [_parse_ports],
             Optional("footprint", default={}): footprint,
             Optional("power_off"): power_off,
+            Optional("directives", default=[]): [str],
             Optional("formats", default={}): {str: In(FORMATS, msg=f"expected one of {', '.join(FORMATS)}")},
         }
     )
@@ -513,6 +516,7 @@ def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
         footprint=_build_footprint(data["footprint"]),
         power_off=_build_power_off(data.get("power_off")),
         formats=data["formats"],
+        directives=tuple(data["directives"]),
     )
 
 

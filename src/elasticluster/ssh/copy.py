@@ -84,6 +84,7 @@ class Copier(Transfer):
     With `user`, the node's end runs as root or as a guest, through ``sudo``, and rsync is not used.
 
     Attributes:
+        copied: after an exact copy, its entries, each with the directory that its path is relative to.
         dangling: after the copy, the missing targets of its broken links.
         may_rename: whether the destination may be a single file's new name. If not, that raises RenameError.
     """
@@ -92,6 +93,7 @@ class Copier(Transfer):
         self, runner: Runner, target: SshTarget, listener: Listener, *, upload: bool, user: str = ""
     ) -> None:
         super().__init__(target.name, listener, upload=upload)
+        self.copied: Mapping[Entry, str] = {}
         self.dangling: list[str] = []
         self.may_rename = True
         self._session: Session | None = None
@@ -111,6 +113,7 @@ class Copier(Transfer):
             report_omissions(first.omissions, self._listener)
             listing, changing, failed = self._copy_until_settled(first)
         omissions = listing.omissions
+        self.copied = {} if changing else listing.entries
         self.dangling = [*omissions.dangling.values()]
         unsearched = dict.fromkeys(omissions.inaccessible, "files behind it may be missing")
         if failures := {**omissions.unreadable, **unsearched, **failed}:

@@ -193,12 +193,14 @@ def test_special_file_behind_a_link_is_listed_so_that_it_can_be_reported(site):
     ]
 
 
-@pytest.mark.parametrize(("name", "is_reported"), [("result", True), ("tasks/0.out", False)])
-def test_link_to_the_parent_directory_is_reported_only_for_the_jobs_own_files(site, name, is_reported):
+@pytest.mark.parametrize(("name", "is_fetched"), [("result", True), ("tasks/0.out", False)])
+def test_link_to_the_parent_directory_leads_to_no_file_that_is_not_fetched(site, name, is_fetched):
     site.submit()
     write(site.work.parent / name)
     (site.work / "up").symlink_to("..")
-    assert any(link.new_file for link in site.list_results()["links"]) == is_reported
+    reply = site.list_results()
+    assert not any(link.new_file for link in reply["links"])
+    assert bool(reply["elsewhere"]) == is_fetched
 
 
 @pytest.mark.parametrize(
@@ -272,7 +274,7 @@ def test_node_is_active_while_a_pause_would_erase_a_detached_runs_results(
 def test_network_file_system_counts_only_if_the_master_lacks_it(site, monkeypatch, identity, is_own):
     write(site.volume / "result")
     write(site.top / "mounts", f"server:/data {site.volume} nfs4 rw 0 0\n")
-    monkeypatch.setattr(unsaved, "MOUNTS", site.top / "mounts")
+    monkeypatch.setattr("elasticluster._node.run.links.MOUNTS", site.top / "mounts")
     assert unsaved.Disks("").has_own_files(site.volume, identity, 0) == is_own
 
 

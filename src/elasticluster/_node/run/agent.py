@@ -21,6 +21,7 @@ from typing import Any
 
 from elasticluster._node.run.advice import advise_on_software, read_tail
 from elasticluster._node.run.copier import Target
+from elasticluster._node.run.deadlock import TIMEOUTS, Deadlock
 from elasticluster._node.run.ending import announce_end
 from elasticluster._node.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
 from elasticluster._node.run.links import RUNS, find_home
@@ -128,7 +129,8 @@ class Agent:
         with self._lock():
             if not (is_repeated := self._load("attempt")):
                 self._files.keep_only(paths)
-            command, ignored = install_script(self.root, self._call("describe"), path, script, launcher)
+            system = self._call("describe")
+            command = install_script(self.root, system, path, script, launcher)
             self._save("command", [*command, *args])
             if is_repeated:
                 own = os.path.relpath(self.root / path, self.work)
@@ -137,7 +139,7 @@ class Agent:
                 self._save("baseline", baseline, keep_time=True)  # results behind links are newer than it
             else:
                 self._save("baseline", self._files.list_fingerprints())
-        reply(ignored=ignored, dropped=sorted(dropped))
+        reply(directives=system["directives"], dropped=sorted(dropped))
 
     def submit(
         self,
@@ -177,13 +179,14 @@ class Agent:
         With `lists_links`, finally list the links' targets for the nodes; see ``limits/results.py``.
         `notify` holds the arguments with which to announce the end, also if a client notices it first.
         """
-        answered = time.monotonic()
+        answered, deadlock = time.monotonic(), Deadlock(self._load("job").get("id", ""), TIMEOUTS)
         while self._watcher.exists():
             if time.monotonic() >= answered + WATCH_OUTAGE:
                 return
             started = time.monotonic()
             with contextlib.suppress(RequestError), self._lock():
                 tree = self._update_tree()
+                self._give_up(tree, deadlock.list_overdue(tree, time.monotonic()))
                 if self._load("job")["id"] not in {job["id"] for job in tree.list_unfinished(CERTAIN)}:
                     self._track_state()
                 if scratch and self._has_run_in(scratch, tree):
@@ -204,18 +207,7 @@ class Agent:
     def cancel(self, reason: str, *, follow_on: bool = False) -> None:
         """Cancel the job. With `follow_on`, also cancel the jobs that it has submitted or will submit."""
         with self._lock():
-            job = self._load("job")
-            if not job:
-                self._save("job", {"error": reason})
-            else:
-                is_unfinished = self._query_state(job)["state"] != "finished"
-                job = {"error": reason, **job} if is_unfinished else job
-                self._try_save("job", {**job, "cancelled": True} if follow_on else job)
-                if follow_on:  # first, or the end of the job would start those that depend on it
-                    with contextlib.suppress(RequestError):  # `follow_on` tries again
-                        self._update_tree(cancel=True, gently=True)
-                if is_unfinished:
-                    self._call("cancel", job["id"])
+            self._cancel(reason, follow_on=follow_on)
         reply()
 
     def follow(self, offsets: dict[str, int]) -> None:
@@ -270,8 +262,8 @@ class Agent:
     def query(self, job: str) -> None:
         reply(**self._query_state({"id": job}))
 
-    def list_changes(self, fetch: Sequence[Any] = ()) -> None:
-        reply(**self._files.list_changes(fetch))
+    def list_changes(self, **selection: Any) -> None:
+        reply(**self._files.list_changes(**selection))
 
     def links_into(self, directories: list[str]) -> None:
         reply(found=self.work.exists() and self._files.links_into(directories))
@@ -283,7 +275,7 @@ class Agent:
         reply()
         send_files(ranges, sys.stdout.buffer)
 
-    def clean(self, *, keep: bool, fetched: str = "", fetch: Sequence[Any] = ()) -> None:
+    def clean(self, *, keep: bool, fetched: str = "", **selection: Any) -> None:
         """Delete the run's directory, unless other jobs use it or its digest is no longer `fetched`."""
         directories = self._call("list")["directories"]
         in_use = any(self.root in Path(path).parents for path in directories)
@@ -296,7 +288,7 @@ class Agent:
             others = len(
                 tree.list_unfinished(NEARBY, POSSIBLE, FOREIGN)
             )  # the run's own jobs can never start
-        changed = bool(fetched) and not in_use and self._files.has_changed(fetched, fetch)
+        changed = bool(fetched) and not in_use and self._files.has_changed(fetched, **selection)
         keep, error = keep or in_use or changed, ""
         if not keep:
             with contextlib.suppress(OSError):  # a partial deletion must not look like a change
@@ -306,6 +298,33 @@ class Agent:
             with contextlib.suppress(OSError):  # other runs
                 self.root.parent.rmdir()
         reply(others=others, kept=keep, changed=changed, error=error, directory=str(self.work))
+
+    def _cancel(self, reason: str, *, follow_on: bool) -> None:
+        job = self._load("job")
+        if not job:
+            self._save("job", {"error": reason})
+            return
+        is_unfinished = self._query_state(job)["state"] != "finished"
+        job = {"error": reason, **job} if is_unfinished else job
+        self._try_save("job", {**job, "cancelled": True} if follow_on else job)
+        if follow_on:  # first, or the end of the job would start those that depend on it
+            with contextlib.suppress(RequestError):  # `follow_on` tries again
+                self._update_tree(cancel=True, gently=True)
+        if is_unfinished:
+            self._call("cancel", job["id"])
+
+    def _give_up(self, tree: JobTree, overdue: list[str]) -> None:
+        """Fail tasks that never start, and cancel their driver. Any other script may be computing."""
+        if not overdue:
+            return
+        reason = self._query_state({"id": overdue[0]}).get("reason") or "no worker has become available"
+        for job in overdue:
+            tree.jobs[job]["given_up"] = f"it could not start: {reason}"
+        self._try_save("jobs", tree.jobs)
+        if tree.jobs[self._load("job")["id"]].get("is_driver"):
+            self._cancel(f"it was cancelled, because its task {overdue[0]} could not start", follow_on=True)
+        else:
+            self._call("cancel", *overdue)
 
     def _lists_jobs(self) -> bool:
         """Return whether a job was submitted, through a role that has the optional verb ``jobs``."""

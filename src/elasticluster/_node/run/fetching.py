@@ -38,8 +38,10 @@ class Wanted:
         ]
 
     def _matches(self, rule: Rule, name: str) -> bool:
-        paths = (Path(name), *list(Path(name).parents)[:-1])
-        return any(rule.matches(path, self._root / path) for path in paths)
+        parents = list(Path(name).parents)[:-1]  # directories like the root, even if they are not in it
+        return rule.matches(Path(name), self._root / name) or any(
+            rule.matches(p, self._root) for p in parents
+        )
 
 
 def _is_anchored(rule: Rule) -> bool:

@@ -55,7 +55,7 @@ class JobTree:
         """Keep only what matters to the run's next attempt: which jobs ran, and where."""
         for job in self.jobs.values():
             if job["state"] == "finished" or job["origin"] == CERTAIN:
-                job.update(state="finished", error="", cancelled=True)
+                job.update(state="finished", error="", cancelled=True, given_up="")
 
     def _was_dismissed(self, job: Job, cancelled_at: int | None, over: set[str]) -> bool:
         """Return whether a job was cancelled by the run's script, or by the job that submitted it.
@@ -149,6 +149,10 @@ class JobTree:
     def summarize(self) -> dict[str, Any]:
         """Return the follow-on jobs that have failed, and those whose files may not be fetched."""
         jobs = self.list_follow_on()
+        jobs = [
+            {**job, "error": job["given_up"], "cancelled": False} if job.get("given_up") else job
+            for job in jobs
+        ]
         return {
             "failed": [job for job in jobs if job["error"] and not job["cancelled"]],
             "outside": [job for job in jobs if job["started"] and not self._contains(job["directory"])],

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import errno
 import os
+import re
 import stat
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -14,6 +15,20 @@ from elasticluster._node.run.tree import has_vanished, is_within, resolve
 RUNS = "elasticluster-runs"
 JOB_DIRECTORIES = ".jobs"  # in scratch space; each job's $TMPDIR there is deleted when the job ends
 KERNEL = (Path("/proc"), Path("/sys"))  # their files always look new
+NETWORK_RE = re.compile(r"nfs4?|cifs|smb3|ceph|lustre|beegfs|pvfs2|virtiofs|9p|fuse\..*")
+MOUNTS = Path("/proc/self/mounts")
+
+BOOKKEEPING = (
+    *("announced", "attempt", "baseline", "command", "deleted", "first-job", "job", "jobs", "launch.json"),
+    *("launcher.py", "lock", "original", "script", "source", "source.next", "staged", "tasks", "verbs"),
+    *("watcher", "wrapper"),
+)
+"""ElastiCluster's own files, next to a run's working directory."""
+
+
+def is_bookkeeping(name: str) -> bool:
+    """Also recognize the files that are being written, whose names end in a process ID."""
+    return re.sub(r"\.\d+\Z", "", name) in BOOKKEEPING
 
 
 def find_home() -> Path:
@@ -23,6 +38,11 @@ def find_home() -> Path:
 def list_homes() -> tuple[Path, Path]:
     """Return the directories that are the same on every node."""
     return resolve("/home"), resolve(find_home())
+
+
+def list_network_mounts() -> list[Path]:
+    mounts = (line.split() for line in os.fsdecode(MOUNTS.read_bytes()).splitlines())
+    return [Path(path.replace(r"\040", " ")) for _, path, kind, *_ in mounts if NETWORK_RE.fullmatch(kind)]
 
 
 def leads_nowhere(error: OSError) -> bool:

@@ -1,4 +1,4 @@
-"""Find what a job has written, in its working directory and behind links. Python 3.8, standard library only.
+"""Find what a job has written, in its working directory and elsewhere. Python 3.8, standard library only.
 
 Each new file that the directory leads to is listed, left out by ``--fetch``, or reported as unreadable or as
 behind a link that could not be followed.
@@ -17,15 +17,17 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from elasticluster._node.run.fetching import Wanted
-from elasticluster._node.run.links import KERNEL, identify, leads_nowhere, list_homes, reach
-from elasticluster._node.run.tree import Found, inspect, is_within, resolve, walk
-
-# ElastiCluster's own files, next to the working directory.
-_BOOKKEEPING = (
-    "attempt",
-    *("announced", "baseline", "command", "first-job", "job", "jobs", "launch.json", "launcher.py", "lock"),
-    *("original", "script", "source", "source.next", "staged", "tasks", "verbs", "watcher", "wrapper"),
+from elasticluster._node.run.home import find_new_files, find_root, is_users_own
+from elasticluster._node.run.links import (
+    BOOKKEEPING,
+    KERNEL,
+    identify,
+    is_bookkeeping,
+    leads_nowhere,
+    list_homes,
+    reach,
 )
+from elasticluster._node.run.tree import Entry, Found, inspect, is_within, resolve, walk
 
 
 class Link(NamedTuple):
@@ -58,10 +60,16 @@ class Results:
     Args:
         baseline: the file with the fingerprints from before the job. Its time is that of the submission.
         fetch: the compiled ``--fetch`` patterns.
+        volumes: given if ``/home`` is deleted after the run, so that the user's new files in it are results
+            too. These mount points are left out.
     """
 
-    def __init__(self, root: Path, baseline: Path, fetch: Sequence[Any] = ()) -> None:
+    def __init__(
+        self, root: Path, baseline: Path, fetch: Sequence[Any] = (), volumes: Sequence[str] | None = None
+    ) -> None:
         self._root, self._wanted = root, Wanted(root, fetch)
+        self._home, self._volumes = resolve(Path.home()), [*map(resolve, volumes or ())]
+        self._doomed = [root.parent] if volumes is None else [root.parent, find_root(self._home)]
         self._before = json.loads(baseline.read_text()) if baseline.exists() else {}
         self._since = baseline.stat().st_mtime_ns if baseline.exists() else 0
         self._names = {root: "."}  # the first name of each real path
@@ -74,7 +82,8 @@ class Results:
                 self._mark_parents(found.entry.path)
             tree.append(found)
         self._links = [link for link in (found.via or found for found in tree) if link.entry.link]
-        self._changes = [*self._find_changes(tree)][::-1]
+        self._elsewhere = {*self._find_elsewhere()} if baseline.exists() else set()
+        self._changes = [*reversed([*self._find_changes(tree)]), *sorted(self._elsewhere)]
         self._selected = [f for f in self._changes if self._wanted(f.entry.path) and self._is_readable(f)]
         targets = {str(link.real) for link in self._links if _may_differ_by_node(link.real)}
         self.digest = digest([*([f.entry.path, fingerprint(f)] for f in self._selected), *sorted(targets)])
@@ -83,7 +92,8 @@ class Results:
         links = [*self.list_links()]
         return {
             "directory": str(self._root),
-            "entries": [found.entry for found in self._selected],
+            "entries": [found.entry for found in self._selected if found not in self._elsewhere],
+            "elsewhere": [found.entry for found in self._selected if found in self._elsewhere],
             "digest": self.digest,
             "unreadable": self._unreadable,
             "since": self._since,
@@ -96,7 +106,7 @@ class Results:
         """List the links to paths that another node may hold, and circular ones that lead to new files."""
         run = self._root.parent
         other_runs = {work.parent for work in run.parent.glob(f"*/{self._root.name}")} - {run}
-        known = {*self._names, *other_runs, *(run / name for name in _BOOKKEEPING)}
+        known = {*self._names, *other_runs, *(run / name for name in BOOKKEEPING)}
         for link in self._links:
             name, targets = link.entry.path, [link.real]
             is_wanted = self._wanted(name, or_below=True)
@@ -105,13 +115,46 @@ class Results:
             except OSError as error:
                 self._record_error(Path(name), error)
                 is_directory = False
-            for path, is_link in reach(link.real, known.__contains__, self._since) if is_directory else ():
+            behind = reach(link.real, known.__contains__, self._since, self._is_unsearched)
+            for path, is_link in behind if is_directory else ():
                 if not is_link:
                     yield Link(name, str(link.real), is_wanted=is_wanted, new_file=str(path))
                     break
                 targets.append(resolve(path))
             for target in filter(_may_differ_by_node, targets):
                 yield Link(name, str(target), identify(target), is_wanted)
+
+    def _find_elsewhere(self) -> Iterator[Found]:
+        """Yield the user's other new files that are deleted after the run, named by their absolute paths."""
+        run = self._root.parent
+
+        def skip(path: Path) -> bool:
+            if path.parent == run:
+                return path == self._root or is_bookkeeping(path.name)
+            return path == run.parent or path in self._volumes  # this run's directory has its own search
+
+        for root in self._doomed:
+            for path, info in find_new_files(
+                root, self._home, self._since, skip=skip, on_error=self._record_unsearchable
+            ):
+                is_ours = root == run or is_users_own(path, info.st_uid, self._home, os.getuid())
+                if is_ours and path not in self._names:  # otherwise, it is listed under a link's name
+                    entry = Entry(
+                        str(path.relative_to("/")), info.st_mode, info.st_size, info.st_mtime_ns, ""
+                    )
+                    yield Found(entry, path, path, info.st_ctime_ns)
+
+    def _record_unsearchable(self, path: Path, error: OSError) -> None:
+        """Record a new directory that cannot be searched. Root searches those of other users."""
+        with contextlib.suppress(OSError):
+            info = path.lstat()
+            if info.st_ctime_ns < self._since or not is_users_own(path, info.st_uid, self._home, os.getuid()):
+                return
+        if self._wanted(str(path.relative_to("/")), or_below=True):
+            self._unreadable[str(path)] = str(error.strerror)
+
+    def _is_unsearched(self, path: Path) -> bool:
+        return not is_within(path, *self._doomed)
 
     def _should_follow(self, link: Found) -> bool:
         name = link.entry.path

@@ -67,10 +67,8 @@ def read_login_environment() -> dict[str, str]:
     return dict(environment)
 
 
-def install_script(
-    root: Path, system: dict[str, Any], path: str, script: str, launcher: str
-) -> tuple[list[str], list[str]]:
-    """Write the script and its wrapper. Return the script's command and the directives that are ignored."""
+def install_script(root: Path, system: dict[str, Any], path: str, script: str, launcher: str) -> list[str]:
+    """Write the script and its wrapper, and return the script's command."""
     used = set(DIRECTIVE_RE.findall(script))
     prefix = next((prefix for prefix in system["directives"] if prefix in used), "")
     launch = shlex.join(["/usr/bin/python3", "-IS", str(root / "launcher.py")])
@@ -100,7 +98,7 @@ def install_script(
         file.unlink(missing_ok=True)
         file.write_bytes(os.fsencode(text))
         file.chmod(0o755)
-    return [*interpreter, str(root / path)], [] if prefix else sorted(used)
+    return [*interpreter, str(root / path)]
 
 
 def read_output(directory: Path, offsets: dict[str, int], *, finished: bool) -> dict[str, str]:

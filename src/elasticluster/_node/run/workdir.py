@@ -79,16 +79,16 @@ class WorkingDirectory:
         for entry in [found.entry for found in walk(self._path) if found.entry.path not in paths][::-1]:
             self._delete(entry)
 
-    def list_changes(self, fetch: Sequence[Any] = ()) -> dict[str, Any]:
-        """List the new and changed files, or only those that the compiled patterns `fetch` match."""
+    def list_changes(self, **selection: Any) -> dict[str, Any]:
+        """List the new and changed files, as the keyword arguments of :class:`.Results` select them."""
         unreadable = ("!", "-type", "l", "(", "!", "-readable", "-o", "-type", "d", "!", "-executable", ")")
         repair = 'chmod u+rX "$0" || sudo -n chmod a+rX "$0"'  # the run's directory is private
         run("find", str(self._path), *unreadable, "-exec", "sh", "-c", repair, "{}", ";", timeout=600)
-        return Results(self._path, self._baseline, fetch).describe()
+        return Results(self._path, self._baseline, **selection).describe()
 
-    def has_changed(self, fetched: str, fetch: Sequence[Any] = ()) -> bool:
+    def has_changed(self, fetched: str, **selection: Any) -> bool:
         """Return whether the results differ from those for which `list_changes` gave the digest `fetched`."""
-        return self._path.exists() and Results(self._path, self._baseline, fetch).digest != fetched
+        return self._path.exists() and Results(self._path, self._baseline, **selection).digest != fetched
 
     def list_link_targets(self) -> dict[str, str]:
         """Return the targets that another node may hold, each with its identity on this one."""

@@ -149,7 +149,7 @@ class Cleanup:
     def _clean(self) -> Cleaned:
         run, keep = self._state.record, self._keeps_directory()
         reply: Cleaned = self._state.remote.call(
-            "clean", keep=keep, fetched=run.fetched, **describe_fetch(run)
+            "clean", keep=keep, fetched=run.fetched, **describe_fetch(run, self._state.volumes)
         )
         return reply
 

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from elasticluster._node.run.follow_on import POSSIBLE
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
@@ -111,7 +112,10 @@ class Follower:
             remote.while_stuck = lambda: self._scale_while_stuck(stack)
             yield stack
 
-    def wait(self, *, allow_failed_jobs: bool = False) -> Outcome:
+    def wait(
+        self, *, allow_failed_jobs: bool = False, is_fetched: Callable[[str], bool] = lambda _: False
+    ) -> Outcome:
+        """Wait for the jobs. `is_fetched` checks a directory outside the run's own in which a job ran."""
         cancelled_by_user = self._cancelled
         with self.keep_scaling() as stack:
             if not self._state:
@@ -135,13 +139,27 @@ class Follower:
             failures[-1] = (
                 f"{failures[-1].rstrip('.')}. If the script retries jobs, add `--allow-failed-jobs`."
             )
-        warnings, directories = [*failures, *describe_outside(tree["outside"]), *stuck], summary["outside"]
-        self.outside = [
-            *dict.fromkeys((*directories, *(job.get("directory", "") for job in tree["outside"])))
-        ]
+        if not (exit_code or error):
+            error = self._explain_incomplete(tree, is_stuck=bool(stuck), allow_failed_jobs=allow_failed_jobs)
+            exit_code = FAILED if error else 0
+        directories = [directory for directory in summary["outside"] if not is_fetched(directory)]
+        elsewhere = [job for job in tree["outside"] if not is_fetched(job.get("directory", ""))]
+        warnings = [*failures, *describe_outside(elsewhere), *stuck]
+        self.outside = [*dict.fromkeys((*directories, *(job.get("directory", "") for job in elsewhere)))]
         if outside := [*map(flatten, directories)]:
             warnings.insert(0, f"The job ran in {format_names(outside)}, whose files are not fetched.")
         return Outcome(exit_code=exit_code, error=error, warnings=warnings)
+
+    def _explain_incomplete(self, tree: FollowOn, *, is_stuck: bool, allow_failed_jobs: bool) -> str:
+        """Return why a run whose own script has succeeded has not done all its work, if it has not."""
+        failed = [job["id"] for job in tree["failed"] if job["origin"] != POSSIBLE]
+        if self.was_cancelled and tree["total"]:
+            return "its follow-on jobs were cancelled"
+        if allow_failed_jobs:
+            return ""
+        if failed:
+            return f"its follow-on {format_jobs(failed)} failed"
+        return f"its follow-on {format_jobs(tree['jobs'])} cannot start" if is_stuck else ""
 
     def _wait_for_job(self, stack: contextlib.ExitStack) -> tuple[Summary, bool]:
         while True:

@@ -8,6 +8,7 @@ import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
+from elasticluster._node.run.script import DIRECTIVE_RE
 from elasticluster._node.run.selection import Selection
 from elasticluster._node.run.sources import merge
 from elasticluster._node.run.spelling import Expander
@@ -54,6 +55,20 @@ def read_script(path: str) -> str:
             hint="Put its settings in the script, as lines such as `#CONDOR request_cpus = 2`.",
         )
     return text
+
+
+def check_directives(path: str, script: str, accepted: Sequence[str]) -> None:
+    """Reject a script whose directives are all for schedulers other than the one that reads `accepted`."""
+    own_text = script.partition("<<")[0]  # a here-document may hold a script for another cluster
+    first = DIRECTIVE_RE.search(own_text)
+    if first and not {*DIRECTIVE_RE.findall(script)} & {*accepted}:
+        line = own_text.count("\n", 0, first.start()) + 1
+        remedy = f"Rewrite them as {accepted[0]} lines" if accepted else "Remove them"
+        raise UsageError(
+            f"{path}, line {line}: this cluster's scheduler ignores {first[1]} directives, so the script "
+            "would run as one task with default resources.",
+            hint=f"{remedy}, or use a cluster with the scheduler that they are for.",
+        )
 
 
 def resolve_path(path: str | os.PathLike[str]) -> str:

@@ -12,8 +12,10 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cleanup import find_linked_results, hold_on_nodes
 from elasticluster.cluster._run.replies import Changes
 from elasticluster.cluster._run.state import RunState
+from elasticluster.engine.removal.new_files import find_new_files
 from elasticluster.engine.removal.unsaved import Unsaved
 from elasticluster.engine.storage.scratch import TEMPORARY, is_below, list_scratch_mounts
+from elasticluster.exceptions import ClusterError
 from elasticluster.naming import format_names, printable
 
 _MAX_LISTED = 10  # targets of links
@@ -36,6 +38,8 @@ def check_leftovers(state: RunState, changes: Changes, ending: str) -> Leftovers
     links = [link for link in changes["links"] if link.is_wanted or ending or doubts]
     if ending and rest and rest["count"]:
         doubts.append(f"The run {ending}, so you may need the files that `--fetch` does not match.")
+    if state.volumes is not None and state.record.owns_cluster:
+        doubts += _describe_others_files(state, changes["since"])
     circular = {link.target: link for link in links if link.new_file}
     doubts += [
         printable(
@@ -61,6 +65,17 @@ def check_leftovers(state: RunState, changes: Changes, ending: str) -> Leftovers
         [path for path, identity in targets.items() if not identity] if targets and handle.sync() else []
     )
     return Leftovers([*doubts, *_describe_holders(state, holders, links)], [*circular, *unasked])
+
+
+def _describe_others_files(state: RunState, since: int) -> Iterator[str]:
+    """Search as root for the new files in ``/home`` that are not the login user's."""
+    handle = state.handle
+    found = find_new_files(handle.record, handle.context(), since, for_run=True)
+    if found.error:
+        raise ClusterError(f"Cannot search /home for other users' new files: {found.error}")
+    if paths := found.paths:
+        command = CommandLine("cp", "--sudo", f"{handle.name}:{paths[0]}", ".")
+        yield printable(f"Other users have new files: {format_names(paths)}. To fetch the first: {command}")
 
 
 def _warn_about_broken_links(state: RunState, changes: Changes, holders: Mapping[str, Unsaved]) -> None:

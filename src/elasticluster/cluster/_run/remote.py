@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TypeVar
 
@@ -69,6 +69,7 @@ class Remote:
                 hint="Use Slurm, Grid Engine, HTCondor, or a custom role that has files/job.py.",
             )
         self.master: str = found[0]
+        self._job_script: Path = found[1]
         self.clock = SystemClock()
         self.cluster = cluster
         self.while_stuck: Callable[[], None] = lambda: None
@@ -101,6 +102,11 @@ class Remote:
                     hint="Start a cluster whose `image_user` is another user with sudo, or log in and submit "
                     "the job directly.",
                 )
+
+    def list_directives(self) -> Sequence[str]:
+        """Return the directives that the scheduler reads, if they are known before its node has started."""
+        find = getattr(self.cluster.setup_provider, "list_directives", None)
+        return find(self._job_script) if find else ()
 
     def may_link_to_temporary_files(self) -> bool:
         """Return whether the run's results link to files that a pause would erase, or that is unknown."""

@@ -33,7 +33,7 @@ class Reset(TypedDict):
 
 
 class Installed(TypedDict):
-    ignored: list[Line]
+    directives: list[Line]
     dropped: NotRequired[list[str]]
 
 
@@ -107,6 +107,7 @@ class Rest(TypedDict):
 
 class Changes(TypedDict):
     entries: list[CheckedEntry]
+    elsewhere: list[CheckedEntry]
     digest: str
     unreadable: dict[str, Line]
     directory: str

@@ -21,6 +21,7 @@ from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import FAILED, Follower, Writer
 from elasticluster.cluster._run.inputs import (
+    check_directives,
     check_fetch,
     check_results,
     list_upload,
@@ -56,8 +57,9 @@ class RunResult:
     """The outcome of a run.
 
     Attributes:
-        exit_code: that of the script, or of an array's first failed task; 255 if there is none.
-        error: why the job did not run to completion, or empty.
+        exit_code: that of the script, or of an array's first failed task. It is 255 if there is none, or if
+            the script has succeeded but a follow-on job has not.
+        error: why the work was not completed, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: one message for each job that ran outside the working directory, each follow-on job that
             failed or cannot start, each reason to keep unfetched files, and each node whose uploads a bucket
@@ -122,7 +124,7 @@ class Run:
             exclude: patterns in ``.gitignore`` syntax for the files that are not uploaded.
             results: directory for the files that the job creates or changes; ``results/NAME`` by default.
             fetch: patterns in ``.gitignore`` syntax for the results to fetch; all of them by default.
-            allow_failed_jobs: only list the follow-on jobs that fail, as when the script retries them.
+            allow_failed_jobs: succeed even if follow-on jobs fail, as when the script retries them.
             keep: keep the cluster and the job's working directory.
 
         Raises:
@@ -153,6 +155,7 @@ class Run:
         )
         _check_files(record)
         run = cls(cluster, record, stored=False)
+        run._check_directives()
         run._state.remote.require_shared_home()
         return run
 
@@ -212,7 +215,7 @@ class Run:
             exclude: further patterns for the files that are not uploaded.
             results: replaces the directory for the results.
             fetch: replaces the patterns for the results to fetch.
-            allow_failed_jobs: only list the follow-on jobs that fail, even if the earlier attempt did not.
+            allow_failed_jobs: succeed even if follow-on jobs fail, whatever the earlier attempt did.
             keep: keep the cluster and the directory, even if the earlier attempt did not ask for that.
 
         Raises:
@@ -238,6 +241,7 @@ class Run:
         )
         _check_files(record)
         run = cls(cluster, record, stored=False)
+        run._check_directives()
         run._startup.override(overrides or ())
         return run
 
@@ -374,6 +378,11 @@ class Run:
                 follower.cancel(_CANCELLED)
             return self._finish(follower)
 
+    def _check_directives(self) -> None:
+        if accepted := self._state.remote.list_directives():
+            path = self._state.record.script
+            check_directives(path, read_script(path), accepted)
+
     def _describe_volatile_storage(self) -> dict[str, Json]:
         """Return the arguments of ``submit`` that keep the default idle limit from erasing results."""
         record = self.cluster.record
@@ -421,7 +430,9 @@ class Run:
         state = self._state
         if state.record.phase == "job":
             with self._cleanup.protect_on(WorkerLostError):
-                outcome = follower.wait(allow_failed_jobs=state.record.allow_failed_jobs)
+                outcome = follower.wait(
+                    allow_failed_jobs=state.record.allow_failed_jobs, is_fetched=state.fetches_from
+                )
             level = "error" if outcome.error or outcome.exit_code else "info"
             state.log(outcome.error or f"the job exited with {outcome.exit_code}", level)
             self._cleanup.outside = follower.outside

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 from elasticluster.cluster._cluster import Cluster
@@ -14,6 +15,9 @@ from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._run.replies import Changes
 from elasticluster.cluster._run.transfer import fetch_results
 from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.interfaces.systems import HOME
+from elasticluster.engine.removal.new_files import is_home_deleted, list_volume_mounts
+from elasticluster.engine.storage.scratch import is_below, list_scratch_mounts
 from elasticluster.model import RunRecord
 
 
@@ -57,10 +61,28 @@ class RunState:
         self.record = replace(self.record, **changes)
         store_run(self.handle, self.record)
 
+    @cached_property
+    def volumes(self) -> list[str] | None:
+        """The volumes' mount points if ``/home`` is deleted after the run, which makes its files results."""
+        handle = self.handle
+        is_temporary = self.record.owns_cluster or handle.block.is_temporary
+        if is_temporary and is_home_deleted(handle.record, handle.context()):
+            return list_volume_mounts(handle.record)
+        return None
+
+    def fetches_from(self, directory: str) -> bool:
+        """Return whether the new files in a directory other than the working directory are fetched."""
+        in_scratch = any(is_below(directory, mount) for mount in list_scratch_mounts(self.handle.record))
+        return is_below(directory, HOME) and not in_scratch and self.volumes is not None
+
     def fetch(self) -> Changes:
-        self.is_fetching = True
-        fetched = self.remote.retry(lambda: fetch_results(self.remote, self.record, self.handle.listener))
+        self.is_fetching, handle = True, self.handle
+        fetched = self.remote.retry(
+            lambda: fetch_results(self.remote, self.record, handle.listener, self.volumes)
+        )
         self.is_fetching = False
+        handle.block.note_saved(dict.fromkeys(fetched["entries"], fetched["directory"]))
+        handle.block.note_saved(dict.fromkeys(fetched["elsewhere"], "/"))
         return fetched
 
     def log(self, text: str, level: str = "info") -> None:

@@ -21,7 +21,7 @@ _MAX_LISTED = 10  # jobs per kind of warning
 
 
 class WaitingTasks:
-    """Warns about jobs for which a running script may wait forever. It may also not, so the run goes on.
+    """Warns about jobs for which a running script may wait forever. The master gives up on them later.
 
     Args:
         explain_shortage: returns why an elastic cluster gets no more workers, if it does not.

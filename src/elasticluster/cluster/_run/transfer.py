@@ -6,16 +6,15 @@ import filecmp
 import os
 import shutil
 import stat
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from elasticluster._node.run import agent, copier
 from elasticluster._node.run.results import digest
-from elasticluster._node.run.selection import Rule
 from elasticluster._node.run.sources import Listing
 from elasticluster._node.run.tree import Entry, is_special
 from elasticluster._util.files import sync_directory
-from elasticluster.cluster._run.inputs import get_uploads, list_upload, read_script
+from elasticluster.cluster._run.inputs import check_directives, get_uploads, list_upload, read_script
 from elasticluster.cluster._run.remote import Remote
 from elasticluster.cluster._run.replies import Changes
 from elasticluster.cluster._run.tasks import format_jobs
@@ -68,8 +67,9 @@ class _Upload(_RunTransfer):
 class _Fetch(_RunTransfer):
     """Downloads into a staging directory, whose flat names cannot collide if the file system ignores case."""
 
-    def fetch(self) -> tuple[Changes, dict[str, str]]:
+    def fetch(self, selection: Json) -> tuple[Changes, dict[str, str]]:
         """Return the listing that was fetched, and why some of its files could not be read."""
+        self._selection = selection
         self._staging = Path(self._run.results, f".{self._run.name}.partial")
         failures = self._copy_until_settled(self._list()).failures
         directories = {Path(): Path(self._run.results)}
@@ -82,12 +82,13 @@ class _Fetch(_RunTransfer):
         return self._fetched, failures
 
     def _list(self, **_options: bool) -> Listing:
-        self._latest: Changes = self._request("list_changes", describe_fetch(self._run))
-        entries = [entry for entry in self._latest["entries"] if not is_special(entry)]
-        for entry in entries:
+        self._latest: Changes = self._request("list_changes", self._selection)
+        bases = dict.fromkeys(self._latest["entries"], self._latest["directory"])
+        bases |= dict.fromkeys(self._latest["elsewhere"], "/")
+        for entry in bases:
             if {"", ".", ".."} & {*entry.path.split("/")}:
                 raise ClusterError(f"{self._node} listed an invalid path: {entry.path!r}")
-        return Listing.of(dict.fromkeys(entries, self._latest["directory"]))
+        return Listing.of({entry: base for entry, base in bases.items() if not is_special(entry)})
 
     def _copy(self, _pending: Mapping[Entry, str], listing: Listing) -> dict[str, str]:
         """Stage the whole listing, because its digest also vouches for files that only look unchanged."""
@@ -103,21 +104,20 @@ class _Fetch(_RunTransfer):
         return f"Fetching {amount} into {self._run.results}"
 
 
-def describe_fetch(run: RunRecord) -> dict[str, list[Rule]]:
-    """Return the argument that restricts a request to the wanted results."""
-    return {"fetch": compile_patterns(run.fetch, "--fetch")} if run.fetch else {}
+def describe_fetch(run: RunRecord, volumes: Sequence[str] | None = None) -> dict[str, Json]:
+    """Return the arguments that select a request's results; see :class:`.Results`."""
+    return {"fetch": compile_patterns(run.fetch, "--fetch"), "volumes": volumes}
 
 
 def upload_input(remote: Remote, run: RunRecord, tell: Listener) -> None:
     listing = _Upload(remote, run, tell, upload=True).upload()
     launcher = Path(agent.__file__).with_name("launcher.py").read_text(encoding="utf-8")
-    job = {"path": _choose_script_path(run, listing), "script": read_script(run.script), "args": run.args}
+    script = read_script(run.script)
+    job = {"path": _choose_script_path(run, listing), "script": script, "args": run.args}
     reply = remote.request("install", {**job, "launcher": launcher, "uploaded": [*listing]})
+    check_directives(run.script, script, reply["directives"])  # a custom role may not have declared them
     dropped = reply.get("dropped", [])
     report_paths(Warned, "These files are no longer uploaded, but stay in the job's directory", dropped, tell)
-    for prefix in reply["ignored"]:
-        problem = f"This cluster's scheduler ignores the {prefix} lines in {run.script}"
-        tell(Warned(f"{problem}, so it runs as one task with default resources. Rewrite or remove them."))
 
 
 def _choose_script_path(run: RunRecord, listing: Mapping[Entry, str]) -> str:
@@ -129,18 +129,20 @@ def _choose_script_path(run: RunRecord, listing: Mapping[Entry, str]) -> str:
     return f"script/{script.name}" if taken else f"work/{path}"
 
 
-def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> Changes:
+def fetch_results(
+    remote: Remote, run: RunRecord, tell: Listener, volumes: Sequence[str] | None = None
+) -> Changes:
     """Download the new and changed files that are wanted, sync them to disk, and return their listing."""
     try:
-        changes, failures = _Fetch(remote, run, tell, upload=False).fetch()
+        changes, failures = _Fetch(remote, run, tell, upload=False).fetch(describe_fetch(run, volumes))
     except OSError as error:
         raise ClusterError(
             f"Cannot save the results in {run.results}: {error}",
             hint="Fix that, or add `--results DIRECTORY` to the command below.",
         ) from error
-    _report_results(changes, tell)
+    _report_results(changes, run, tell)
     unreadable, run_directory = changes["unreadable"], os.path.dirname(changes["directory"])  # noqa: PTH120
-    is_doomed = (run.owns_cluster and not run.keep) or any(
+    is_doomed = ((run.owns_cluster or volumes is not None) and not run.keep) or any(
         is_below(path, run_directory) for path in unreadable
     )
     if failures or (unreadable and is_doomed):
@@ -152,8 +154,13 @@ def fetch_results(remote: Remote, run: RunRecord, tell: Listener) -> Changes:
     return changes
 
 
-def _report_results(changes: Changes, tell: Listener) -> None:
+def _report_results(changes: Changes, run: RunRecord, tell: Listener) -> None:
     entries, rest = changes["entries"], changes.get("rest")
+    outside = [f"/{entry.path}" for entry in changes["elsewhere"]]
+    text = (
+        f"New files outside the job's directory were fetched too, with their full paths below {run.results}"
+    )
+    report_paths(Notice, text, outside, tell)
     special = [entry.path for entry in entries if is_special(entry)]
     report_paths(Warned, "Sockets, named pipes and devices are not fetched", special, tell)
     if rest and rest["count"]:

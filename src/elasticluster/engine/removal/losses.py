@@ -52,7 +52,7 @@ def find_data(cluster: ClusterRecord, context: Context) -> list[StoredData]:
     """List the data that is stored on the nodes' local disks rather than on a volume."""
     if not may_have_services(cluster):
         return []
-    home_is_kept = _has_home_volume(cluster, context)
+    home_is_kept = has_home_volume(cluster, context)
     return [data for data in context.setup.list_data(cluster) if data.description != HOME or not home_is_kept]
 
 
@@ -73,7 +73,7 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
         errors.append(error.message)
     try:
         volumes = _list_volumes(cluster, context)
-        home_is_kept = _has_home_volume(cluster, context)
+        home_is_kept = has_home_volume(cluster, context)
         images = context.provider.list_images() if context.provider.captures_instances else []
     except ElastiClusterError as error:
         errors.append(error.message)
@@ -88,7 +88,7 @@ def read_stop_impact(cluster: ClusterRecord, context: Context) -> StopImpact:
     )
 
 
-def _has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
+def has_home_volume(cluster: ClusterRecord, context: Context) -> bool:
     """Return whether ``/home`` is on a volume. A cloud volume counts only once it is formatted."""
     name = next((spec.name for spec in get_volume_specs(cluster) if spec.mount == HOME), None)
     if name is None or context.provider.shares_kernel:

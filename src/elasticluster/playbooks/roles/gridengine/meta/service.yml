@@ -1,5 +1,6 @@
 ---
 class: batch
+directives: ['#$']
 groups:
   gridengine_master:
     nodes: 1

@@ -1,5 +1,6 @@
 ---
 class: batch
+directives: ['#CONDOR']
 groups:
   condor_master:
     nodes: 1

@@ -1,5 +1,6 @@
 ---
 class: batch
+directives: ['#SBATCH', '#PBS']
 groups:
   slurm_master:
     nodes: 1
