@@ -872,11 +872,16 @@ def explain_wait_for_fourth_worker(elastic, patch, node_shell):
     elastic.run_rounds(3)
     patch.setattr(waiting, "HEARTBEAT", node_shell() / "elasticluster-heartbeat")
     elastic.run_rounds()
-    return waiting.explain_wait("Resources")
+    return waiting.explain_wait("Resources", "1")
 
 
 def test_student_who_waits_for_a_worker_is_told_about_the_quota(elastic, quota_of_three, patch, node_shell):
     assert "quota" in explain_wait_for_fourth_worker(elastic, patch, node_shell)
+
+
+def test_student_who_waits_for_a_worker_is_told_about_the_maximum(world, patch, node_shell):
+    world.config["cluster/a"]["compute_nodes_max"] = 2
+    assert "compute_nodes_max=2" in explain_wait_for_fourth_worker(Elastic(world), patch, node_shell)
 
 
 def test_student_who_waits_for_a_worker_is_told_about_the_budget(world, patch, node_shell):

@@ -9,6 +9,8 @@ import pytest
 from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub import jobs, waiting
 from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.jobs import Jobs, SlurmError
 
+OWN = {"job": "7", "count": 1, "reason": "the maximum is reached"}
+
 
 class Slurm:
     """Commands in `failing` fail, and the one in `slow` has its effect but answers only after `release`."""
@@ -92,6 +94,14 @@ def test_server_counts_as_running_until_it_closes_the_connection(monkeypatch):
     assert (states[:3], job.has_ended) == (["RUNNING"] * 3, True)
 
 
+def test_reason_for_a_jobs_end_is_kept_although_its_server_exited_first_and_slurm_forgets_it(slurm):
+    job = asyncio.run(slurm.submit())
+    job.state = "COMPLETING"
+    for slurm.states in ({"1": "COMPLETING"}, {"1": "TIMEOUT"}, {}):
+        asyncio.run(slurm.hub.sweep())
+    assert "time limit" in waiting.explain_end(slurm.hub.get_last("root").outcome)
+
+
 def test_removed_user_loses_their_job(slurm):
     job = asyncio.run(slurm.submit())
     slurm.admitted.clear()
@@ -143,6 +153,9 @@ def test_class_is_submitted_together_but_nobody_waits_for_ever(monkeypatch):
         ("None", {"faults": ["the budget is used up"]}, 0, "the budget is used up"),
         ("Resources", {"transitions": {"gpu001": "joining"}}, 601, "the autoscaler is not reporting"),
         ("QOSMaxGRESPerUser", {"transitions": {"gpu001": "joining"}}, 0, "your limits (QOSMaxGRESPerUser)"),
+        ("Resources", {"waiting": [OWN], "transitions": {"gpu001": "joining"}}, 0, "this job: the maximum"),
+        ("Priority", {"waiting": [OWN | {"job": "5", "count": 3}]}, 0, "3 of the waiting jobs: the maximum"),
+        ("Priority", {"waiting": [OWN | {"job": "5"}]}, 0, "to become free or to be added"),
         ("PartitionDown", {}, 0, "PartitionDown"),
         ("Priority", None, 0, "Waiting for a free worker."),
     ],
@@ -152,4 +165,4 @@ def test_wait_is_explained(tmp_path, monkeypatch, reason, heartbeat, age, expect
     if heartbeat is not None:
         path.write_text(json.dumps({"faults": [], "transitions": {}, **heartbeat}))
         os.utime(path, (0, path.stat().st_mtime - age))
-    assert expected in waiting.explain_wait(reason)
+    assert expected in waiting.explain_wait(reason, "7")

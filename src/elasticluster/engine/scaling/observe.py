@@ -70,13 +70,22 @@ class Round:
     def send_heartbeat(self, transitions: Mapping[str, str] | None = None) -> None:
         """Write a heartbeat file on each master node, with the faults and `transitions` for the dashboard.
 
+        It also has the reasons why jobs get no new node, which JupyterHub shows to waiting students.
         While the cluster is growing, a second file is touched to show that queued jobs will get nodes.
         """
         script = f'printf %s "$1" >{_HEARTBEAT_FILE}.new && mv {_HEARTBEAT_FILE}.new {_HEARTBEAT_FILE}'
         script += f"; touch {_GROWTH_FILE}" if self.growing else ""
         faults = [printable(fault)[:_MAX_FAULT_LENGTH] for fault in self.plan.faults[:_MAX_FAULTS]]
         transitions = dict([*(transitions or {}).items()][:_MAX_TRANSITIONS])
-        report = json.dumps({"faults": faults, "transitions": transitions})
+        waiting = [
+            {
+                "job": "" if jobs.is_example else jobs.id,
+                "count": jobs.count,
+                "reason": printable(jobs.reason)[:_MAX_FAULT_LENGTH],
+            }
+            for jobs in self.plan.waiting[:_MAX_FAULTS]
+        ]
+        report = json.dumps({"faults": faults, "transitions": transitions, "waiting": waiting})
         for master in self.masters:
             with contextlib.suppress(ElastiClusterError):  # the next query reports the problem
                 self.ask(master, RemoteCommand(isolate(["sh", "-c", script, "sh", report]), root=True))

@@ -41,16 +41,25 @@ class SlurmError(Exception):
 
 @dataclass
 class Job:
-    """A job's last known state."""
+    """A job's last known state. `outcome` is Slurm's final state, which can come after `has_ended`."""
 
     id: str
     state: str = "PENDING"
     node: str = ""
     reason: str = ""
+    outcome: str = ""
 
     @property
     def has_ended(self) -> bool:
         return self.state not in ACTIVE
+
+    def update(self, listed: Job) -> None:
+        if not self.has_ended:
+            self.state, self.node, self.reason = listed.state, listed.node, listed.reason
+        if listed.reason == "TimeLimit":  # known while the job is still completing
+            self.outcome = "TIMEOUT"
+        elif listed.state not in (*ACTIVE, "COMPLETING", "UNKNOWN"):
+            self.outcome = listed.state
 
 
 async def run(program: str, *args: str, stdin: str = "", **options: Any) -> str:
@@ -168,6 +177,10 @@ class Jobs:
         self._jobs[user] = job = Job(printed.strip().partition(";")[0])
         return job
 
+    def get_last(self, user: str) -> Job | None:
+        """Return a user's job, even if it has ended, unless they have stopped their server."""
+        return self._jobs.get(user)
+
     async def cancel(self, user: str) -> None:
         if (job := self._jobs.pop(user, None)) and not job.has_ended:
             job.state = "CANCELLED"
@@ -186,9 +199,9 @@ class Jobs:
                 return
             finally:
                 self._queried_at = time.monotonic()
-            for job in (job for job in jobs if not job.has_ended):
+            for job in jobs:
                 _, listed = self._listed.get(job.id, ("", Job(job.id, "UNKNOWN")))
-                job.state, job.node, job.reason = listed.state, listed.node, listed.reason
+                job.update(listed)
 
     async def sweep(self) -> None:
         """Cancel the jobs that belong to no server, and those of users who have been removed."""

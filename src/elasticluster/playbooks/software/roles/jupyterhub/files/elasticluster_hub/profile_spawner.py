@@ -21,7 +21,7 @@ from .credentials import read_password
 from .jobs import QUERY_SECONDS, SWEEP_SECONDS, Job, Jobs, SlurmError, query_port, watch_server
 from .profiles import FRONTEND, Profile, parse_profile
 from .spawner import SliceSpawner
-from .waiting import explain_wait
+from .waiting import explain_end, explain_wait
 
 HUB_PORT = 8002  # also in meta/service.yml
 LOG = ".jupyterhub-job.log"
@@ -54,6 +54,18 @@ class ProfileSpawner(SliceSpawner):
     job: Job | None = None
     wait_message = ""
 
+    @property
+    def waits_for_job(self) -> bool:
+        return bool(self.wait_message)
+
+    @property
+    def last_stop(self) -> str:
+        """Why the user's last job has ended, unless that was their own doing."""
+        job = self.jobs.get_last(self.user.name)
+        if self.active or not (job and (cause := explain_end(job.outcome))):
+            return ""
+        return f"Your last server stopped because job {job.id} {cause}. Your saved files are kept."
+
     async def get_options_form(self) -> str:
         choices = {FRONTEND: "shared with the other users, and needs no worker"}
         choices.update((name, profile.describe()) for name, profile in self.profiles.items())
@@ -75,6 +87,7 @@ class ProfileSpawner(SliceSpawner):
         name = str(self.user_options.get("profile", FRONTEND))
         self.orm_spawner.user_options = {}  # otherwise, a start without a choice would repeat this one
         self.user.db.commit()
+        await self.jobs.cancel(self.user.name)  # discards the previous job, which has ended
         if name == FRONTEND:
             return await super().start()
         if name not in self.profiles:
@@ -127,7 +140,8 @@ class ProfileSpawner(SliceSpawner):
             await self.jobs.refresh()
             if job.has_ended:
                 log = f" Its output is in ~/{LOG}." if job.state in ("FAILED", "OUT_OF_MEMORY") else ""
-                raise StartError(f"Job {job.id} ended before your server had started ({job.state}).{log}")
+                cause = explain_end(job.outcome) or f"ended ({job.state})"
+                raise StartError(f"Job {job.id} {cause} before your server had started.{log}")
             if job.state == "RUNNING" and (address := await _find_server(job)):
                 return address
             self.wait_message = self._explain(job)
@@ -138,12 +152,14 @@ class ProfileSpawner(SliceSpawner):
         await watch_server(job, address)
         if self.job is job and self.ready:
             await self.poll_and_notify()  # deletes the route
+        await asyncio.sleep(QUERY_SECONDS)
+        await self.jobs.refresh()  # for `last_stop`
 
     def _explain(self, job: Job) -> str:
         if self.jobs.error:
             return f"Slurm is not answering, so the state of job {job.id} is unknown: {self.jobs.error}"
         if job.state == "PENDING":
-            return f"Job {job.id}: {explain_wait(job.reason)}"
+            return f"Job {job.id}: {explain_wait(job.reason, job.id)}"
         return f"Job {job.id}: Starting JupyterLab on {job.node}."
 
 
