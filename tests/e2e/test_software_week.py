@@ -1,22 +1,16 @@
 """A week of teaching with the classroom template, in a real browser and with packages from PyPI."""
 
-import csv
 import json
 import time
-from contextlib import contextmanager
-from urllib.error import HTTPError
 
 import pytest
-from tests.support.e2e.browser import browser
-from tests.support.e2e.certificates import HOST_CERTIFICATES, write_certificate
+from tests.support.e2e.course import ROSTER, Course, fill, shows, stop_server
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.hub_image import hub_image
-from tests.support.e2e.pebble import find_free_port
 from tests.support.e2e.student import Student
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
-ROSTER = "Name,Email\nAda Lovelace,ada@example.org\nAlan Turing,alan@example.org\n"
 OWN_PASSWORD = "difference engine"  # noqa: S105 - a student chooses it
 SIMULATION = """\
 import os, cowsay, tomli_w, toolz
@@ -31,66 +25,6 @@ CELLS = {  # each with its expected output
 DISMISS_DIALOGS = "setInterval(() => document.querySelector('.jp-Dialog .jp-mod-reject')?.click(), 500)"
 
 
-class Course:
-    """The cluster `physics`, as its teacher sees it."""
-
-    def __init__(self, teacher):
-        self.teacher, self.home = teacher, teacher.home
-        self.certificate = teacher.home / "hub.crt"
-
-    def create(self, image):
-        (self.home / "roster.csv").write_text(ROSTER)
-        certificate, key = write_certificate(self.home / "hub", "127.0.0.1")
-        port = find_free_port()
-        settings = [
-            f"global_var_common_guests={self.home}/roster.csv",
-            f"global_var_common_ca_certificate={HOST_CERTIFICATES}",
-            "global_var_jupyterhub_packages=toolz==0.12.1",
-            f"frontend_var_jupyterhub_certificate={certificate}",
-            f"frontend_var_jupyterhub_key_file={key}",
-            f"frontend_var_jupyterhub_https_port={port}",
-            *(f"open_ports={port}", "image_cache_gb=0", "scale_down_after=1h"),
-            "global_var_slurm_mpi=no",
-        ]
-        options = ["--name=physics", "--system=classroom", f"--image={image}"]
-        self.run("init", "docker", *options, *(f"--set={setting}" for setting in settings))
-        assert "common_user_disk" not in self.run("start", "physics")  # containers have no quotas
-
-    def run(self, *args):
-        result = self.teacher.run(*map(str, args), timeout=2400)
-        assert result.returncode == 0, result.stdout + result.stderr
-        return " ".join((result.stdout + result.stderr).split())
-
-    def change(self, *settings):
-        self.run("config", "set", "physics", *settings)
-        self.run("setup", "physics")
-
-    def ssh(self, command):
-        return self.teacher.ssh(command, "physics").strip()
-
-    def read_login(self, user, command="handout"):
-        (login,) = csv.DictReader(self.teacher.ok(command, "physics", user, "--csv").splitlines())
-        return login
-
-    def log_in(self, user, password=""):
-        login = self.read_login(user)
-        student = Student(login["url"], user, str(self.certificate), timeout=600)
-        assert student.log_in(password or login["password"]) == 302
-        return student
-
-    @contextmanager
-    def open_lab(self, name, password=""):
-        """Log in with a user name or an address, and yield the browser and the hub's URL."""
-        login, profile = self.read_login(name), self.home / f"browser-{time.monotonic_ns()}"
-        with browser(profile, "--no-proxy-server", "--ignore-certificate-errors") as window:
-            window.go(login["url"])
-            window.wait_for_text("handout")
-            fill(window, username_input=name, password_input=password or login["password"])
-            window.click("//*[@id='login_submit']")
-            wait_for(lambda: shows(window, "Launcher") or shows(window, "Kernel"), 600)
-            yield window, login["url"]
-
-
 @pytest.fixture(scope="module")
 def course(new_user, engine):
     course = Course(new_user("week"))
@@ -99,18 +33,6 @@ def course(new_user, engine):
         yield course
     finally:
         course.teacher.run("stop", "--yes", "--force", "physics")
-
-
-def fill(window, **fields):
-    for name, text in fields.items():
-        window.run(f"document.getElementById({json.dumps(name)}).value = {json.dumps(text)}")
-
-
-def shows(window, text):
-    try:
-        return text in window.run("return document.body.innerText")
-    except HTTPError:  # the page is being redirected
-        return False
 
 
 def write_assignment(directory):
@@ -165,6 +87,7 @@ def test_week_of_teaching(course):
         "global_var_jupyterhub_packages=toolz,tomli-w",
         "global_var_common_users={grace: 2001, linus: 2002}",
         "frontend_var_jupyterhub_teachers=grace,linus",
+        "frontend_var_jupyterhub_teacher_visits=yes",
     )
     write_assignment(week := course.home / "week1")
     assert "Received files (2 of 2): ada, alan" in course.run("cp", "--each-guest", week, "physics:")
@@ -237,14 +160,8 @@ def test_server_starts_although_its_user_has_broken_their_packages(course):
     assert "ZeroDivisionError" in student.type_in_terminal("python -c 'import tornado'; rm -r .local/lib")
 
 
-def stop_server(visitor, user):
-    visitor.request("GET", "/hub/home")
-    visitor.request("DELETE", f"/hub/api/users/{user}/server").raise_for_status()
-    wait_for(lambda: not visitor.request("GET", f"/hub/api/users/{user}").json()["servers"])
-
-
-def test_only_teachers_without_sudo_open_servers_and_only_those_of_students(course):
-    visitors = {name: course.log_in(name) for name in ("alan", "grace", "linus", "debian")}
+def test_only_teachers_open_servers_and_only_those_of_students(course):
+    visitors = {name: course.log_in(name) for name in ("alan", "grace", "linus")}
     for visitor in visitors.values():
         visitor.start_server()
 
@@ -256,11 +173,11 @@ def test_only_teachers_without_sudo_open_servers_and_only_those_of_students(cour
     def may_open(name, owner):
         return visitors[name].request("GET", f"/user/{owner}/lab").status_code != 403
 
-    assert list_users("grace") == list_users("debian") == {"ada", "alan", "emmy"}
+    assert list_users("grace") == {"ada", "alan", "emmy"}
     assert not list_users("alan")
     pairs = [(name, owner) for name in visitors for owner in visitors if name != owner]
     assert [pair for pair in pairs if may_open(*pair)] == [("grace", "alan"), ("linus", "alan")]
-    stop_server(visitors["debian"], "alan")
+    stop_server(visitors["grace"], "alan")
 
     hub = course.ssh("systemctl show --property=MainPID jupyterhub")
     course.change("frontend_var_jupyterhub_teachers=grace")

@@ -48,6 +48,15 @@ class Browser:
 
         wait_for(clicked, 60)
 
+    def open_tab(self) -> str:
+        """Switch to a new tab, and return the previous one."""
+        previous: str = call(f"{self._session}/window", method="GET")
+        self.switch_to(call(f"{self._session}/window/new", {"type": "tab"})["handle"])
+        return previous
+
+    def switch_to(self, tab: str) -> None:
+        call(f"{self._session}/window", {"handle": tab})
+
     def run(self, script: str) -> Any:
         """Run a script in the page and return its result."""
         return call(f"{self._session}/execute/sync", {"script": script, "args": []})

@@ -10,7 +10,7 @@ import ssl
 import struct
 import time
 import uuid
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import IO, Any
 from urllib.parse import urlsplit
@@ -81,6 +81,12 @@ class Student:
         """Connect to the kernel without running anything, as an open tab does after a network outage."""
         with self._connect():
             pass
+
+    @contextmanager
+    def keep_open(self, path: str = "") -> Iterator[Callable[[], object]]:
+        """Open a WebSocket, by default the kernel's. Yield a function that waits until it is closed."""
+        with self._connect(path) as stream:
+            yield lambda: [*_receive(stream)]
 
     def type_in_terminal(self, command: str) -> str:
         """Run a command in a new terminal, and return everything that the terminal has shown."""

@@ -2,6 +2,8 @@
 
 import io
 import json
+import re
+from types import SimpleNamespace
 
 import pytest
 
@@ -18,6 +20,7 @@ GUESTS = {
 @pytest.fixture(autouse=True)
 def guests(tmp_path, monkeypatch):
     monkeypatch.setattr(people, "PEOPLE_FILE", tmp_path / ".people.json")
+    monkeypatch.setattr(people, "ADVICE_FILE", tmp_path / ".advice")
     monkeypatch.setattr(people, "load", lambda _name: GUESTS)
     monkeypatch.setattr(people, "list_accounts", lambda _cluster: {"current": GUESTS})
     monkeypatch.setattr(people.shutil, "which", str)
@@ -25,13 +28,14 @@ def guests(tmp_path, monkeypatch):
 
 @pytest.fixture
 def record(monkeypatch, capsys):
-    def record(teachers, sudoers=()):
+    def record(teachers, sudoers=(), *, visits=True, field="warnings"):
         request = {"users": ["debian", "colleague", "tutor"], "teachers": teachers, "admins": ["debian"]}
+        request |= {"visits": visits, "name": "spring", "template": "lab", "kind": "frontend"}
         monkeypatch.setattr("sys.stdin", io.StringIO(json.dumps(request)))
         monkeypatch.setattr(people, "has_sudo", lambda user: user in sudoers)
         people.main("cluster")
-        warnings = json.loads(capsys.readouterr().out)["elasticluster_summary"]["warnings"]
-        return json.loads(people.PEOPLE_FILE.read_text()), warnings
+        messages = json.loads(capsys.readouterr().out)["elasticluster_summary"][field]
+        return json.loads(people.PEOPLE_FILE.read_text()), messages
 
     return record
 
@@ -39,11 +43,38 @@ def record(monkeypatch, capsys):
 def test_teachers_manage_only_guests_who_are_neither_teachers_nor_administrators(record):
     stored, warnings = record(["tutor", "grace"], sudoers=["emmy"])
     assert stored["groups"] == {
-        "admins": ["debian", "emmy"],
+        "refused": ["debian", "emmy"],
         "teachers": ["grace", "tutor"],
+        "visitors": ["grace", "tutor"],
         "students": ["ada", "alan"],
     }
     assert not warnings
+
+
+def test_teachers_cannot_open_servers_if_visits_are_off(record):
+    groups = record(["tutor"], visits=False)[0]["groups"]
+    assert (groups["teachers"], groups["visitors"]) == (["tutor"], [])
+
+
+def test_users_with_sudo_are_refused_once_the_hub_has_guests_and_setup_says_so_once(record, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(people, "list_accounts", lambda _cluster: None)
+        assert not record([], sudoers=["colleague"])[0]["groups"]["refused"]
+    stored, (notice,) = record([], sudoers=["colleague"], field="notices")
+    assert stored["groups"]["refused"] == ["colleague", "debian"]
+    assert "colleague, debian" in notice
+    assert not record([], sudoers=["colleague"], field="notices")[1]
+
+
+def test_advice_names_the_cluster_its_template_and_an_unused_account(record, monkeypatch):
+    monkeypatch.setattr(people.pwd, "getpwall", lambda: [SimpleNamespace(pw_name="teacher", pw_uid=2000)])
+    record(["tutor"])
+    assert re.findall("(?m)elasticluster (.*?)(?: &&|$)", people.ADVICE_FILE.read_text()) == [
+        "handout spring tutor",
+        "config set lab 'global_var_common_users+=teacher2: 2001' frontend_var_jupyterhub_teachers+=teacher2",
+        "setup spring",
+        "handout spring teacher2",
+    ]
 
 
 def test_teacher_is_found_by_an_address_that_nobody_shares(record):

@@ -4,23 +4,30 @@
 usage: people.py CLUSTER <REQUEST
 
 The request lists the `users` who are not guests, and the configured `teachers` and `admins`.
-A teacher who is a guest may be given by their address.
+A teacher who is a guest may be given by their address. `visits` lets the teachers open the students' servers.
+`name`, `template` and `kind` describe the cluster and the hub's node, for the commands in the advice.
 """
 
 from __future__ import annotations
 
+import itertools
 import json
 import os
+import pwd
+import shlex
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from elasticluster.playbooks.nodelib import map_parallel, report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 
 PEOPLE_FILE = Path("/etc/jupyterhub/people.json")  # also in elasticluster_hub/people.py
+ADVICE_FILE = Path("/etc/jupyterhub/teacher-advice.txt")  # also in elasticluster_hub/sudoers.py
+FIRST_UID = 2000
 
 
 def map_addresses(guests: Collection[str]) -> dict[str, str]:
@@ -41,17 +48,62 @@ def has_sudo(user: str) -> bool:
     return False
 
 
-def assign_groups(guests: set[str], teachers: set[str], admins: set[str]) -> dict[str, list[str]]:
-    """Nobody with sudo may open a student's server, and no teacher may open theirs."""
+def assign_groups(
+    guests: set[str], teachers: set[str], admins: set[str], *, visits: bool
+) -> dict[str, list[str]]:
+    """A guest's page can act as its visitor, so nobody with sudo may share the hub with guests."""
     return {
-        "admins": sorted(admins),
+        "refused": sorted(admins) if guests else [],
         "teachers": sorted(teachers - admins),
+        "visitors": sorted(teachers - admins) if visits else [],
         "students": sorted(guests - teachers - admins),
     }
 
 
+def list_creation_commands(request: Mapping[str, Any]) -> list[str]:
+    """Return the commands that create a teacher's account with an unused name and UID."""
+    accounts, cluster = pwd.getpwall(), request["name"]
+    names, uids = {user.pw_name for user in accounts}, {user.pw_uid for user in accounts}
+    candidates = (f"teacher{number if number > 1 else ''}" for number in itertools.count(1))
+    name = next(name for name in candidates if name not in names)
+    uid = next(uid for uid in itertools.count(FIRST_UID) if uid not in uids)
+    user = f"global_var_common_users+={name}: {uid}"
+    teacher = f"{request['kind']}_var_jupyterhub_teachers+={name}"
+    return [
+        shlex.join(["elasticluster", "config", "set", request["template"], user, teacher]),
+        shlex.join(["elasticluster", "setup", cluster]),
+        shlex.join(["elasticluster", "handout", cluster, name]),
+    ]
+
+
+def build_advice(request: Mapping[str, Any], teachers: Sequence[str]) -> list[str]:
+    """Return the paragraphs that tell a refused user how to get a teacher's account."""
+    creation = " && ".join(list_creation_commands(request))
+    if not teachers:
+        return ["Log in with a teacher's account instead. To create one, run:", creation]
+    return [
+        "Log in with a teacher's account instead. To print its password, run:",
+        shlex.join(["elasticluster", "handout", request["name"], teachers[0]]),
+        "To create another one, run:",
+        creation,
+    ]
+
+
+def announce_refusals(refused: Collection[str], advice: Sequence[str]) -> list[str]:
+    """Return a notice if a hub that has been running no longer admits some users."""
+    if not PEOPLE_FILE.exists():
+        return []
+    before = json.loads(PEOPLE_FILE.read_text())["groups"].get("refused", [])
+    names = ", ".join(name for name in refused if name not in before)
+    notice = f"JupyterHub has guests, so it no longer admits users with sudo: {names}. {' '.join(advice[:2])}"
+    return [notice] if names else []
+
+
 def save(content: Mapping[str, object], path: Path) -> bool:
-    text = json.dumps(content, indent=1, sort_keys=True)
+    return save_text(json.dumps(content, indent=1, sort_keys=True), path)
+
+
+def save_text(text: str, path: Path) -> bool:
     if path.exists() and path.read_text() == text:
         return False
     new = path.with_suffix(".new")
@@ -70,18 +122,24 @@ def main(cluster: str) -> None:
     addresses = map_addresses(guests)
     named = {addresses.get(name.lower(), name) for name in map(str, request["teachers"])}
     teachers, admins = users & named, users & {*request["admins"]}
-    if teachers and shutil.which("sudo"):
+    if (guests or teachers) and shutil.which("sudo"):
         admins |= {user for user, is_admin in map_parallel(has_sudo, users - admins).items() if is_admin}
     warnings = [
         f"jupyterhub_teachers: JupyterHub has no user {name}; `handout` lists the names."
         for name in sorted(named - users)
     ] + [
-        f"jupyterhub_teachers: {name} may use sudo, and therefore cannot open the students' servers. "
+        f"jupyterhub_teachers: {name} may use sudo, and therefore cannot be a teacher. "
         "Use a second account without sudo."
         for name in sorted(teachers & admins)
     ]
-    people = {"addresses": addresses, "groups": assign_groups(guests, teachers, admins)}
-    report(changed=save(people, PEOPLE_FILE), elasticluster_summary={"warnings": warnings})
+    groups = assign_groups(guests, teachers, admins, visits=request["visits"])
+    advice = build_advice(request, groups["teachers"])
+    summary = {"warnings": warnings, "notices": announce_refusals(groups["refused"], advice)}
+    changes = [
+        save_text("\n\n".join(advice), ADVICE_FILE),
+        save({"addresses": addresses, "groups": groups}, PEOPLE_FILE),
+    ]
+    report(changed=any(changes), elasticluster_summary=summary)
 
 
 if __name__ == "__main__":

@@ -28,6 +28,10 @@
       users: "{{ jupyterhub_users }}"
       teachers: "{{ jupyterhub_teachers }}"
       admins: "{{ [elasticluster.nodes[inventory_hostname].image_user] + common_admins | default([]) }}"
+      visits: "{{ jupyterhub_teacher_visits | bool }}"
+      name: "{{ elasticluster.name }}"
+      template: "{{ elasticluster.template or elasticluster.name }}"
+      kind: "{{ elasticluster.nodes[inventory_hostname].kind }}"
 
 - name: Offer the conda environment as a kernel # if it has ipykernel
   elasticluster_script:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import math
-import uuid
 from http import HTTPStatus
-from pathlib import Path
+from typing import Any
 
 from jupyterhub.auth import Authenticator  # type: ignore[import-not-found]
-from jupyterhub.handlers import BaseHandler  # type: ignore[import-not-found]
+from jupyterhub.handlers import BaseHandler, LogoutHandler  # type: ignore[import-not-found]
 from jupyterhub.user import User  # type: ignore[import-not-found]
 from tornado.web import HTTPError  # type: ignore[import-not-found]
 
@@ -17,26 +16,19 @@ from .credentials import is_correct, read_password
 from .password_page import PasswordHandler
 from .people import find_user_name
 from .roles import update_groups
+from .sessions import end_browser_session, end_revoked_sessions
+from .sudoers import is_refused, refuse_sudoer
 from .throttle import Throttle
 
-REVOKED = Path("/etc/jupyterhub/revoked")  # also in passwords.py
 MAX_NAME = 256
 
 
-async def end_revoked_sessions(user: User) -> bool:
-    """Invalidate a user's cookies and tokens if the password was reset or removed. Return whether it was."""
-    marker = REVOKED / user.name
-    if not marker.exists():
-        return False
-    user.orm_user.cookie_id = uuid.uuid4().hex
-    for token in [*user.orm_user.api_tokens, *user.orm_user.oauth_codes]:
-        user.db.delete(token)
-    user.db.commit()
-    marker.unlink()
-    for spawner in [*user.spawners.values()]:
-        if spawner.ready:
-            await spawner.poll_and_notify()  # the server has been stopped
-    return True
+class SessionLogout:
+    """JupyterHub's own logout deletes no token if the browser's login cookie has expired."""
+
+    async def default_handle_logout(self) -> None:
+        end_browser_session(self)
+        await super().default_handle_logout()  # type: ignore[misc]
 
 
 class PasswordFileAuthenticator(Authenticator):  # type: ignore[misc]
@@ -52,13 +44,15 @@ class PasswordFileAuthenticator(Authenticator):  # type: ignore[misc]
         return username
 
     def get_handlers(self, app: object) -> list[tuple[str, type]]:
-        return [*super().get_handlers(app), ("/password", PasswordHandler)]
+        handlers = dict(super().get_handlers(app))
+        logout = type("Logout", (SessionLogout, handlers.get("/logout", LogoutHandler)), {})
+        return [*{**handlers, "/logout": logout, "/password": PasswordHandler}.items()]
 
     async def check_password(self, handler: BaseHandler, name: str, password: str) -> bool:
         stored = read_password(name)
         key = (handler.request.remote_ip, name, stored)  # a new password starts a new count
         if wait := math.ceil(self.throttle.get_wait(key)):
-            message = f"Too many failed logins for this user. Try again in {wait} seconds."
+            message = f"Too many wrong passwords for this user. Try again in {wait} seconds."
             raise HTTPError(HTTPStatus.TOO_MANY_REQUESTS.value, message)
         self.throttle.record_failure(key)  # in advance, because other attempts arrive during the check
         if not await asyncio.to_thread(is_correct, password.strip(), stored) or read_password(name) != stored:
@@ -75,8 +69,15 @@ class PasswordFileAuthenticator(Authenticator):  # type: ignore[misc]
         update_groups(handler, user)
         return name
 
+    async def run_post_auth_hook(self, handler: BaseHandler, model: dict[str, Any]) -> dict[str, Any]:
+        """Runs once the user has proved who they are, with a password or through a provider."""
+        await refuse_sudoer(model["name"])
+        end_browser_session(handler, except_for=model["name"])  # the previous user did not log out
+        return model
+
     async def refresh_user(self, user: User, handler: BaseHandler | None = None) -> bool:
-        is_admitted = not await end_revoked_sessions(user) and bool(read_password(user.name))
+        is_revoked = await end_revoked_sessions(user)
+        is_admitted = bool(read_password(user.name)) and not (is_revoked or is_refused(user.name))
         if not is_admitted and handler and handler.get_auth_token():
             raise HTTPError(HTTPStatus.FORBIDDEN.value)  # returning False does not reject a token
         if handler:

@@ -10,6 +10,7 @@ from .authenticator import PasswordFileAuthenticator
 from .profile_spawner import configure_profiles
 from .proxy import PatientProxy
 from .roles import ROLES
+from .sessions import Revocations
 from .spawner import SliceSpawner
 
 
@@ -51,6 +52,8 @@ def configure(config: Any, settings: Settings) -> None:
         from .openid import Provider, configure_openid  # only then is oauthenticator installed
 
         configure_openid(config, Provider(**settings.oidc))
+    config.JupyterHub.template_vars["idle_minutes"] = settings.idle_minutes
+    Revocations().start()
 
 
 def configure_authenticator(config: Any) -> None:

@@ -19,19 +19,19 @@ SHADOW = Path("/etc/shadow")
 EXPIRED = b"1"  # the expiry date with which the elasticluster_accounts module locks an account
 
 
-def is_locked(name: str) -> bool:
+def list_locked() -> set[str]:
     """Setup locks a removed user's account first, and may fail before it deletes their password."""
     try:
         rows = [line.split(b":") for line in SHADOW.read_bytes().splitlines()]
     except OSError:  # a security policy must not lock everyone out
-        return False
-    return any(row[0] == name.encode() and row[7:8] == [EXPIRED] for row in rows)
+        return set()
+    return {os.fsdecode(row[0]) for row in rows if row[7:8] == [EXPIRED]}
 
 
 def read_password(name: str) -> bytes:
     """Return a user's password or its hash, which is empty if they have none or their account is locked."""
     try:
-        if "/" in name or name.startswith(".") or is_locked(name):
+        if "/" in name or name.startswith(".") or name in list_locked():
             return b""
         return (PASSWORDS / name).read_bytes().strip()
     except (OSError, ValueError):

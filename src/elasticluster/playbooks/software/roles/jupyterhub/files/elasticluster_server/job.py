@@ -10,6 +10,7 @@ import time
 SEALED_TOKEN = "ELASTICLUSTER_SEALED_TOKEN"  # noqa: S105 - see elasticluster_hub/jobs.py
 TOKEN_VARIABLES = ("JUPYTERHUB_API_TOKEN", "JPY_API_TOKEN")
 RETRY_SECONDS = 5
+QUERY_SECONDS = 30
 # A job that is submitted from a notebook would inherit these, and its `srun` would read them as options.
 STEP_OPTIONS = ("SLURM_MEM_PER_CPU", "SLURM_MEM_PER_NODE", "SLURM_TRES_PER_TASK", "SLURM_GPUS")
 
@@ -44,3 +45,13 @@ def announce_port(reservation: socket.socket) -> None:
     command = ["scontrol", "update", f"JobId={os.environ['SLURM_JOB_ID']}", f"Comment=port={port}"]
     while subprocess.run(command, check=False).returncode:  # the hub cancels the job in the end
         time.sleep(RETRY_SECONDS)
+
+
+def query_end_time() -> float | None:
+    """Return when the job reaches its time limit, or None if Slurm does not answer."""
+    command = ["squeue", "--noheader", f"--jobs={os.environ['SLURM_JOB_ID']}", "--format=%e"]
+    environment = {**os.environ, "SLURM_TIME_FORMAT": "%s"}
+    try:
+        return float(subprocess.check_output(command, env=environment, timeout=QUERY_SECONDS))
+    except (OSError, ValueError, subprocess.SubprocessError):
+        return None

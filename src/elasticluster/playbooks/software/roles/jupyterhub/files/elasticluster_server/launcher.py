@@ -16,6 +16,7 @@ import site
 import sys
 import tempfile
 from pathlib import Path
+from typing import Any
 
 from .idle import IdleTimer
 from .job import announce_port, is_job, prepare_job
@@ -72,14 +73,28 @@ def prepare_environment(home: Path, python: Path, scratch: Path) -> None:
     sys.executable = str(python)
 
 
+def create_server(*, in_job: bool) -> Any:
+    from . import paths  # Jupyter reads some of the variables when it is imported
+
+    paths.ignore_user_paths()
+    from jupyterhub.singleuser.extension import JupyterHubSingleUser  # type: ignore[import-not-found]
+
+    from . import notices, sessions
+
+    options = [*OPTIONS, *paths.OPTIONS, *sessions.OPTIONS, *sys.argv[1:]]
+    server = JupyterHubSingleUser.initialize_server(options, config_dir=paths.CONFIG_DIRECTORY)
+    preferences = server.config_manager  # such as the announcements that the user has dismissed
+    preferences.read_config_path.insert(0, preferences.write_config_dir)
+    server.identity_provider.start()
+    notices.add_notices(server, is_job=in_job)
+    return server
+
+
 def launch() -> None:
     reservation = prepare_job() if is_job() else None
     scratch = create_scratch()
     prepare_environment(Path.home(), Path(os.environ.pop("ELASTICLUSTER_PYTHON")), scratch)
-    # Jupyter reads some of the variables when it is imported.
-    from jupyterhub.singleuser.extension import JupyterHubSingleUser  # type: ignore[import-not-found]
-
-    server = JupyterHubSingleUser.initialize_server([*OPTIONS, *sys.argv[1:]])
+    server = create_server(in_job=bool(reservation))
     use_unix_sockets(server, scratch)
     hide_token(server)
     if limit := int(os.environ.pop("ELASTICLUSTER_IDLE_SECONDS")):

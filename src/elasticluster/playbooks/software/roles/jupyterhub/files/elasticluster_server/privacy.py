@@ -15,7 +15,7 @@ def use_unix_sockets(server: Any, directory: Path) -> None:
     Jupyter's default, in the home directory, can be on NFS and too long for a socket's path.
     """
     server.kernel_manager.connection_dir = str(directory)
-    server.kernel_manager.config.KernelManager.setdefault("transport", "ipc")  # some kernels need TCP
+    server.kernel_manager.config.KernelManager.setdefault("transport", "ipc")  # /etc/jupyter may choose TCP
 
 
 def hide_token(server: Any) -> None:
