@@ -215,7 +215,7 @@ def test_turning_on_the_provider_ends_only_the_students_passwords_sessions_and_t
             course.ssh(f"sudo jupyterhub-password {user.user}") == password,
         ]
 
-    student, teacher = log_in("ada"), log_in("debian")
+    student, teacher = log_in("ada"), log_in("teacher")
     assert list_access(*student) == [True] * 3
     course.start_provider()
     course.set_issuer(f"{course.issuer}/mistyped")
@@ -261,7 +261,7 @@ def test_teacher_has_a_password_and_students_have_none(course):
     unused = course.ssh("sudo cat /etc/jupyterhub/passwords/ada")
     assert Student(course.url, "ada", course.certificate).log_in(unused) == 403
     assert "Change password" not in course.get_student("ada").request("GET", "/hub/home").text
-    assert Student(course.url, "debian", course.certificate).log_in(course.read_password("debian")) == 302
+    assert Student(course.url, "teacher", course.certificate).log_in(course.read_password("teacher")) == 302
 
 
 def test_client_secret_is_readable_only_by_root(course):

@@ -14,7 +14,7 @@ from pkgutil import resolve_name
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.config.assignments import Assignment
-from elasticluster.config.classes import HUB, TEACHERS, plan_teacher
+from elasticluster.config.classes import HUB, TEACHERS, VISITS, plan_teacher
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import read_bundled
 from elasticluster.config.layout import Layout, check_kind_exists
@@ -68,7 +68,8 @@ _KEY_COMMENTS = {
     "compute_nodes_max": "The autoscaler adds workers for queued jobs, up to this number.",
     "bake_workers": "Workers boot from an image that `start` builds and `stop` deletes.",
     "hosts": "Nodes take these hosts in order.",
-    f"frontend_var_{TEACHERS}": "They can open the students' servers, where a page runs with their rights.",
+    f"frontend_var_{TEACHERS}": "They can start and stop the students' servers.",
+    f"frontend_var_{VISITS}": "If yes, they can open them too, and give a student's page their rights.",
 }
 
 

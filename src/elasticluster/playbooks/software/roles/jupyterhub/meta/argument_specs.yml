@@ -28,6 +28,12 @@ argument_specs:
         elements: str
         default: []
         description: Users without C(sudo) who may list, open and stop the guests' notebook servers, by name or by their address in the roster.
+      jupyterhub_teacher_visits:
+        type: bool
+        default: true
+        description: >-
+          Whether teachers may open the students' servers, where a student's page runs with the teacher's rights.
+          C(init) turns this off when it adds a teacher.
       jupyterhub_profiles:
         type: dict
         default: {}

@@ -11,4 +11,5 @@ jupyterhub_key_file: *https
 jupyterhub_oidc_issuer: *hub
 jupyterhub_oidc_*: {groups: [jupyterhub], requires: [jupyterhub_oidc_issuer]}
 jupyterhub_profiles: *hub
+jupyterhub_teacher_visits: *hub
 jupyterhub_teachers: *hub

@@ -19,7 +19,8 @@ jupyterhub_users: >-
 jupyterhub_modules: >- # relative to files/ here, and to /etc/jupyterhub on the node
   {{ query("ansible.builtin.fileglob", "elasticluster_hub/*.py", "elasticluster_hub/templates/*.html") | map("regex_replace", "^.*/files/", "") | sort }}
 jupyterhub_server_modules: >-
-  {{ ["start_server.py"] + query("ansible.builtin.fileglob", "elasticluster_server/*.py") | map("regex_replace", "^.*/files/", "") | sort }}
+  {{ ["start_server.py"] + query("ansible.builtin.fileglob", "elasticluster_server/*.py", "elasticluster_server/*.html")
+     | map("regex_replace", "^.*/files/", "") | sort }}
 jupyterhub_settings: # see Settings in files/elasticluster_hub/configuration.py
   prefix: "{{ jupyterhub_prefix }}"
   python: "{{ jupyterhub_kernel_python }}"

@@ -15,11 +15,12 @@ from oauthenticator.oauth2 import OAuthLoginHandler  # type: ignore[import-not-f
 from tornado.httpclient import HTTPClientError  # type: ignore[import-not-found]
 from tornado.web import HTTPError  # type: ignore[import-not-found]
 
-from .authenticator import PasswordFileAuthenticator, end_revoked_sessions
+from .authenticator import PasswordFileAuthenticator
 from .credentials import read_password
 from .discovery import ProviderError, RefusalError, discover, read_address
 from .people import load_people
 from .roles import update_groups
+from .sessions import end_revoked_sessions
 
 SECRET = Path("/etc/jupyterhub/oidc-secret")  # also in vars/main.yml
 
