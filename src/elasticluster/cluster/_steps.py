@@ -241,7 +241,12 @@ def stop_cluster(handle: Handle, *, force: bool, wait: bool, backup: bool | None
             nodes = (without_instance(node.record) for node in handle.cluster.get_all_nodes())
             handle.adopt(replace(handle.record, nodes=tuple(nodes), ready=False, cloud_account=""))
             handle.amend(
-                has_worked=False, waiting_edit=None, fallback=None, image_builds={}, pause_backup=None
+                has_worked=False,
+                waiting_edit=None,
+                fallback=None,
+                image_builds={},
+                pause_backup=None,
+                kept_files=None,
             )
             _forget_autoscaler(handle)
             _clean_up(handle)
