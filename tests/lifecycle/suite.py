@@ -117,7 +117,7 @@ class Lifecycle:
         self.cluster.run("pause", "--yes", self.name)
         nodes = self._read_status(UNHEALTHY)["nodes"]
         assert {node["state"] for node in nodes} == {"paused"}, nodes
-        self.cluster.run("resume", self.name)
+        self.cluster.run("resume", self.name, "--release")
         assert self.cluster.list_instances() == before
         self._verify(killed)
 

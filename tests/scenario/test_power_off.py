@@ -144,17 +144,19 @@ def test_job_process_of_a_custom_scheduler_prevents_an_idle_pause(world, monkeyp
 
 
 @pytest.mark.parametrize(
-    ("prefix", "on_frontend", "on_worker"),
+    ("prefix", "role", "unit"),
     [
-        ("slurm", ["slurmctld.service"], ["slurmctld.service"]),
-        ("gridengine", ["gridengine-master.service"], ["gridengine-master.service"]),
-        ("condor", ["condor.service"], ["condor.service"]),
-        ("pbspro", ["pbs.service"], []),
+        ("slurm", "slurm", "slurmctld.service"),
+        ("gridengine", "gridengine", "gridengine-master.service"),
+        ("condor", "htcondor", "condor.service"),
+        ("pbspro", "pbspro", "pbs.service"),
     ],
 )
-def test_bundled_schedulers_are_stopped_before_power_off(world, prefix, on_frontend, on_worker):
+def test_bundled_schedulers_hold_their_jobs_and_stop_before_power_off(world, prefix, role, unit):
     world.config["setup/test"].update(frontend_groups=f"{prefix}_master", compute_groups=f"{prefix}_worker")
-    assert [node.list_stopped_units() for node in start(world)] == [on_frontend, on_worker]
+    on_frontend, on_worker = (node.list_stopped_units() for node in start(world))
+    assert on_frontend == [f"elasticluster-holds-{role}.service", unit]
+    assert on_worker == ([] if prefix in ("condor", "pbspro") else on_frontend)  # where it runs the jobs
 
 
 @pytest.mark.parametrize("setup", ["role", "playbook", "provider"])
@@ -166,8 +168,9 @@ def test_all_known_schedulers_are_stopped_if_no_power_off_rules_are_declared(wor
         world.config["setup/test"]["after"] = world.directory / "site.yml"
     else:
         monkeypatch.setattr(timers, "PowerOffRuleSource", type("Unimplemented", (), {}))
+    declared = ["elasticluster-holds-slurm.service"] if setup == "playbook" else []
     for node in start(world):
-        assert node.list_stopped_units() == EARLIER_UNITS
+        assert node.list_stopped_units() == declared + EARLIER_UNITS
         assert "sge_shepherd" in json.loads(node.files["monitor.json"])["job_processes"]
 
 

@@ -11,11 +11,12 @@ from dataclasses import replace
 from tests.simulation.scheduler import Scheduler
 from tests.support.fakes import FakeNetwork, FakeSetup
 
+from elasticluster.engine.interfaces.holds import HeldJob
 from elasticluster.engine.interfaces.systems import Partition, SystemStatus
 from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.setup import demand, runner, usage
+from elasticluster.setup import demand, holds, runner, usage
 from elasticluster.ssh.probe import ParamikoProber
 from elasticluster.ssh.runner import Runner
 
@@ -74,6 +75,7 @@ class Nodes:
         for name in ("query_demand", "close_nodes", "reopen_nodes"):
             patch.setattr(demand, name, self._simulate_script(getattr(demand, name), Scheduler.run_script))
         patch.setattr(usage, "report_jobs", self._simulate_script(usage.report_jobs, Scheduler.report_usage))
+        patch.setattr(holds, "control_holds", self._simulate_holds(holds.control_holds))
         patch.setattr(ParamikoProber, "probe", staticmethod(probe))
         patch.setattr(ParamikoProber, "output", self.output)
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
@@ -131,6 +133,16 @@ class Nodes:
 
         return call
 
+    def _simulate_holds(self, function):
+        def call(settings, cluster, ask, verb, jobs):
+            def answer(node, command):
+                malformed = ask(node, command)
+                return malformed or self.schedulers[cluster.name].control_holds(verb, command.stdin.decode())
+
+            return function(settings, cluster, answer, verb, jobs)
+
+        return call
+
     def setup(self, job, tell):
         self._on_call()
         cluster = job.cluster
@@ -170,6 +182,8 @@ class Nodes:
         if not self.has_controller(cluster):
             return [replace(status, error="the controller is unreachable")]
         running = sum(node.instance_id in self.jobs for node in cluster.nodes)
+        held = json.loads(self.schedulers[cluster.name].control_holds("list", ""))["jobs"]
+        status = replace(status, held_jobs=tuple(HeldJob(system="slurm", **job) for job in held))
         return [replace(status, partitions=(Partition(name="main", state="up", running=running),))]
 
     def is_up(self, instance_id):

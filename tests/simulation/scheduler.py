@@ -15,13 +15,14 @@ class Scheduler:
         mangle: transforms the demand script's output.
         usage: the usage script's output.
         placements: the instance IDs on which each job was started, by job ID.
+        holds: the kind of hold on each job that has one, by job ID.
     """
 
     def __init__(self, nodes):
         self.workers, self.states, self.queue, self.ignored = {}, {}, [], []
         self.before_close, self.mangle = lambda: None, str
         self.usage, self.placements = {"jobs": []}, {}
-        self.interrupted = set()
+        self.interrupted, self.holds = set(), {}
         self._nodes, self._ids = nodes, itertools.count(101)
 
     def register(self, nodes):
@@ -38,7 +39,7 @@ class Scheduler:
         self.queue += [{"id": next(self._ids), "exclusive": True, **shape} for _ in range(count)]
 
     def dispatch(self):
-        for job in [*self.queue]:
+        for job in self._list_eligible():
             allowed = [name for name in job.get("hosts", self.workers) if name not in job.get("excluded", ())]
             idle = [
                 key for name, key in self.workers.items() if name in allowed and self._is_empty(name, "up")
@@ -65,6 +66,13 @@ class Scheduler:
     def run_script(self, verb="report", *names):
         return self.mangle(json.dumps(getattr(self, f"_{verb}")(*names)))
 
+    def control_holds(self, _verb, _stdin):
+        """Answer for the holds script. A test in which jobs restart replaces this."""
+        return json.dumps({"jobs": []})
+
+    def _list_eligible(self):
+        return [job for job in self.queue if job.get("id") not in self.holds]
+
     def report_usage(self, since, timeout):
         recent = [job for job in self.usage["jobs"] if job.get("ended", int(since)) >= int(since)]
         return json.dumps({**self.usage, "jobs": recent})
@@ -76,7 +84,7 @@ class Scheduler:
             nodes[name] = {"state": self.states.get(name, "up"), "busy": busy, "cpus": 0 if busy else 2}
             if key in self.interrupted and nodes[name]["state"] == "down":
                 nodes[name]["interrupted"] = True
-        return {"nodes": nodes, "jobs": self.queue, "ignored": self.ignored}
+        return {"nodes": nodes, "jobs": self._list_eligible(), "ignored": self.ignored}
 
     def _close(self, *names):
         self.before_close()

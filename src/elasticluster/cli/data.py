@@ -82,6 +82,7 @@ def status_data(status: Status) -> dict[str, Any]:
             for item in status.other_instances
         ],
         "scheduler": _queues_to_json(status.scheduler) if status.scheduler else None,
+        "held_jobs": [asdict(job) for job in status.held_jobs],
         "systems": [
             {
                 "class": system.kind,

@@ -24,7 +24,8 @@ class Resume(Command):
     name = "resume"
     description = (
         "Restart the instances of a paused cluster, configure them and verify that each node works. "
-        "Arguments after `--` are passed to ansible-playbook."
+        "Interrupted jobs are held until you release them. Arguments after `--` are passed to "
+        "ansible-playbook."
     )
     example = "elasticluster resume slurm"
     changes_cluster = True
@@ -37,12 +38,18 @@ class Resume(Command):
             metavar="DURATION",
             help="Power off after this time, such as 4h (default: renew only an expired lifetime).",
         )
+        parser.add_argument(
+            "--release",
+            action="store_true",
+            help="Run the held jobs again from the beginning, also if the cluster is running already.",
+        )
         add_set_option(parser)
         add_start_options(parser)
         add_yes_option(parser, "flavors")
 
     def execute(self) -> int:
         from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._holds import review_held_jobs
         from elasticluster.cluster._workflows import bring_up
 
         cluster = self.load(self.params.cluster)
@@ -56,9 +63,14 @@ class Resume(Command):
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
-        return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
+        code = max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
+        if report.verdict is not Verdict.NOT_READY:
+            for line in review_held_jobs(Handle.of(cluster), releases=self.params.release):
+                print(line)
+        return code
 
     def how_to_go_on(self) -> str:
         if self.params.set:
             return super().how_to_go_on()
-        return f"To continue: {self.line('resume', self.params.cluster)}"
+        release = ["--release"] if self.params.release else []
+        return f"To continue: {self.line('resume', self.params.cluster, *release)}"

@@ -81,6 +81,7 @@ class Start(Command):
         mode.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
+        from elasticluster.cluster._holds import review_held_jobs
         from elasticluster.cluster._workflows import start
 
         params = self.params
@@ -99,11 +100,14 @@ class Start(Command):
             print(*plan.hosts.describe_further(), render.format_start_plan(record, plan.instances), sep="\n")
             return 0
         confirm_host_changes(self, plan.hosts)
+        is_new = workflow.handle.stored is None
         report = show_applying(self, workflow, lambda: workflow.apply(plan))
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
             print_untested_kinds(self, cluster.record)
+            for line in () if is_new else review_held_jobs(workflow.handle):
+                print(line)
         return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
 
     def _adopt(self) -> None:

@@ -208,8 +208,11 @@ def format_status(status: Status) -> str:
 
 
 def _list_notes(status: Status) -> Iterator[str]:
+    from elasticluster.cluster._holds import format_held_jobs
+
     yield from _explain_waiting_edit(status)
     yield from (note for system in status.systems for note in system.notes)
+    yield from format_held_jobs(status.cluster.name, status.held_jobs)
     for entry in status.nodes:
         node = entry.node
         if node.failure and node.usable and not entry.problem:

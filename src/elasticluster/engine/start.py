@@ -15,6 +15,7 @@ from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
 from elasticluster.engine.events import Phase
 from elasticluster.engine.evidence import record_lost_instances
+from elasticluster.engine.holds import recover_jobs
 from elasticluster.engine.images.cache import apply_cached_images, fill_cache
 from elasticluster.engine.images.selection import check_baked_images, check_images, get_image_bases
 from elasticluster.engine.images.workers import WorkerImages, preview_worker_images
@@ -132,10 +133,14 @@ def bring_up_nodes(
     on_created()
     if operation.cluster.uses_existing_hosts:
         timeout = min(timeout, _EXISTING_HOST_TIMEOUT)
+    # Unlike `resumed`, this includes a frontend that was started to read its record.
+    restarted = [n.name for n in operation.cluster.nodes if n.state is NodeState.CREATING and n.host_keys]
     boot(operation, timeout, resumed, only)
     connect(operation, key, timeout, only)
     if restored := flavors.restore_failed(operation):
         _retry_restored(operation, restored, key)
+    if operation.starting:
+        recover_jobs(operation.cluster, operation.context, restarted)
     arm_timers(operation, only)
     if unanswered:
         _destroy_duplicates(operation, unanswered, known)

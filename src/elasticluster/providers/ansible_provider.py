@@ -12,6 +12,7 @@ from typing import Any
 from elasticluster._settings.keys import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.interfaces.demand import Demand
+from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
 from elasticluster.engine.interfaces.hosts import Footprint
 from elasticluster.engine.interfaces.jobs import JobReport
 from elasticluster.engine.interfaces.limits import PowerOffRules, Probe
@@ -22,7 +23,7 @@ from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResu
 from elasticluster.providers.base import AbstractSetupProvider
 from elasticluster.providers.legacy_setup import GroupList
 from elasticluster.providers.registry import get_capabilities
-from elasticluster.setup import demand, jobs, secrets, usage
+from elasticluster.setup import demand, holds, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
 from elasticluster.setup.bake import (
     announce_hardware,
@@ -223,6 +224,12 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
     def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:
         """Return the commands that print the logs of a node's services and of their controllers."""
         return [*list_log_commands(self._settings, cluster, node)]
+
+    def control_holds(
+        self, cluster: ClusterRecord, ask: Ask, action: HoldAction, jobs: Collection[HeldJob]
+    ) -> Sequence[HeldJob]:
+        """Hold, list or release the jobs that must not restart by themselves."""
+        return holds.control_holds(self._settings, cluster, ask, action, jobs)
 
     def find_job_script(self, cluster: ClusterRecord) -> tuple[str, Path] | None:
         """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""

@@ -16,8 +16,8 @@ def collect_power_off_rules(settings: Settings, kind: str) -> PowerOffRules:
     rules: list[PowerOffRules | None] = []
     for system in settings.catalog.find_systems(groups):
         rules += [system.power_off, *(g.power_off for name, g in system.groups.items() if name in groups)]
-    declared = filter(None, rules)
-    return reduce(or_, declared, PowerOffRules() if _is_fully_declared(settings) else UNDECLARED_RULES)
+    declared = reduce(or_, filter(None, rules), PowerOffRules())
+    return declared if _is_fully_declared(settings) else declared | UNDECLARED_RULES  # keeps their order
 
 
 def _is_fully_declared(settings: Settings) -> bool:

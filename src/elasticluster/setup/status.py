@@ -15,6 +15,7 @@ from elasticluster.engine.interfaces.systems import Ask, Partition, SystemStatus
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord
 from elasticluster.naming import printable
+from elasticluster.setup.holds import ReportedHold, convert_holds
 from elasticluster.setup.inventory import group_members
 from elasticluster.setup.members import list_stored_data
 from elasticluster.setup.settings import PLAYBOOKS, Settings
@@ -62,6 +63,7 @@ class _Status:
     partitions: tuple[_Partition, ...] = ()
     problems: tuple[Line, ...] = ()
     notes: tuple[Line, ...] = ()
+    held_jobs: tuple[ReportedHold, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,6 +132,7 @@ def _query_status(
             partitions=tuple(Partition(**asdict(partition)) for partition in status.partitions),
             problems=status.problems,
             notes=status.notes,
+            held_jobs=convert_holds(system.name, status.held_jobs),
         )
     return SystemStatus(name=system.name, kind=system.kind, error=problem)
 

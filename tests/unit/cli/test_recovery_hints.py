@@ -48,6 +48,7 @@ def test_command_without_yes_option_requires_confirmation(monkeypatch):
 def recovery_hint(storage):
     def recovery_hint(kind, **attributes):
         command = kind(Namespace(cluster="mine", cluster_name=None, config=None, storage=storage, set=[]))
+        command.params.release = False
         for name, value in attributes.items():
             setattr(command, name, value)
         return command.how_to_go_on().replace(f"-s '{storage}' ", "")

@@ -225,6 +225,8 @@ class Agent:
             output=chunks,
             outcome=outcome,
             started=started,
+            job=job.get("id", ""),
+            restarts=len(list(self.tasks.glob("*.restart"))),
             lists_jobs=lists_jobs,
             waiting=waiting,
             advice=self._advise() if outcome else [],

@@ -248,6 +248,9 @@ def main() -> NoReturn:
     # HTCondor copies the files in its scratch directory back.
     is_scratch = os.environ.get("_CONDOR_SCRATCH_DIR") == str(Path.cwd())
     outside = "" if is_scratch or ROOT.resolve() in Path.cwd().parents else str(Path.cwd())
+    if result.exists():
+        with contextlib.suppress(OSError):
+            result.with_suffix(f".{time.time_ns()}.restart").touch()  # the client reports it
     save_status(result, None, outside)
     if outside:
         warn(err, f"A directive starts the job in {outside}, whose files are not fetched.")

@@ -17,6 +17,7 @@ from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed.control import read_service_status
 from elasticluster.cluster._run.advice import complete_advice
+from elasticluster.cluster._run.holds import find_held_jobs, release_held_jobs
 from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
 from elasticluster.cluster._run.replies import FollowOn, Progress, State, Summary
 from elasticluster.cluster._run.tasks import (
@@ -27,6 +28,7 @@ from elasticluster.cluster._run.tasks import (
     format_jobs,
 )
 from elasticluster.engine.events import Notice, Warned
+from elasticluster.engine.interfaces.holds import CAUSES
 from elasticluster.engine.scaling.service import ServiceState, is_managed
 from elasticluster.exceptions import ClusterLocked, ReadinessError
 from elasticluster.naming import format_names
@@ -84,6 +86,7 @@ class Follower:
         self._offsets: dict[str, int] = {}
         self._state, self._since = "", 0.0
         self._progress: object = None
+        self._job, self._restarts = "", 0
         self._stuck_checks = 0
         self._reported: set[str] = set()
         self._advice: list[str] = []
@@ -164,7 +167,10 @@ class Follower:
     def _wait_for_job(self, stack: contextlib.ExitStack) -> tuple[Summary, bool]:
         while True:
             reply: Progress = self._remote.call("follow", offsets=self._offsets)
-            reason = self._observe(reply["state"], reply["started"])
+            self._job = reply.get("job", "")
+            self._report_restarts(reply.get("restarts", 0))
+            state = self._lift_holds(reply["state"], self._job)
+            reason = self._observe(state, reply["started"])
             if self._scaler and self._state != "blocked" and reply["state"].get("nodes_down"):
                 self._report_once("The job is waiting for workers.")  # the scheduler would call them down
             elif self._state != "finished":
@@ -177,7 +183,7 @@ class Follower:
                 self._advice = reply.get("advice", [])
                 return reply["outcome"], reply["lists_jobs"]
             if self._state != "finished":
-                if obstacle := self._find_obstacle(reply["state"], reason):
+                if obstacle := self._find_obstacle(state, reason):
                     self.cancel(f"it cannot start: {obstacle}", follow_on=False)
                 if self._state == "running" and not self._cancelled and "waiting" in reply:
                     self._waiting.check(reply["waiting"])
@@ -189,7 +195,7 @@ class Follower:
         announced: set[str] = set()
         while True:
             reply: FollowOn = self._remote.call("follow_on", cancel=self._cancelled)
-            state, jobs = reply["state"], reply["jobs"]
+            state, jobs = self._lift_holds(reply["state"], reply["state"].get("id", "")), reply["jobs"]
             reason = self._observe(state, (reply["total"], len(jobs)))
             if self._state == "finished":
                 if spared := reply["spared"]:
@@ -209,6 +215,25 @@ class Follower:
             for _ in range(round(_FOLLOW_ON_DELAY / _POLL_DELAY)):
                 self._scale(stack)
                 self._clock.sleep(_POLL_DELAY)
+
+    def _report_restarts(self, count: int) -> None:
+        if count > self._restarts:
+            self._restarts, total = count, f" ({count} restarts so far)" if count > 1 else ""
+            text = f"The job was requeued, and has restarted{total}. Its earlier output is kept."
+            self._remote.cluster.listener(Notice(text))
+
+    def _lift_holds(self, state: State, job: str) -> State:
+        """Release the run's interrupted jobs if `job` is blocked, and return its state afterwards."""
+        if state["state"] != "blocked" or self._cancelled:
+            return state
+        held = find_held_jobs(self._remote, self._job)
+        if interrupted := [other for other in held if other.cause == "interrupted"]:
+            release_held_jobs(self._remote, interrupted)
+            return {"state": "queued"}
+        if any(other.number == job for other in held):
+            cause = CAUSES["lost_workers"]
+            return {**state, "reason": f"it was {cause}. Check whether it exhausts a worker's memory or disk"}
+        return state
 
     def _complete(self, text: str) -> str:
         return complete_advice(text, self._remote.cluster.record)

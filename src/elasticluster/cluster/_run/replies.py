@@ -73,6 +73,8 @@ class Progress(TypedDict):
     output: dict[Annotated[str, _check_output_name], Annotated[bytes, _decode_base64]]
     outcome: Summary | None
     started: int
+    job: NotRequired[Line]
+    restarts: NotRequired[int]
     lists_jobs: bool
     waiting: NotRequired[Waiting]
     advice: NotRequired[list[Line]]

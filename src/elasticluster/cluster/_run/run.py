@@ -20,6 +20,7 @@ from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import FAILED, Follower, Writer
+from elasticluster.cluster._run.holds import find_held_jobs, release_held_jobs
 from elasticluster.cluster._run.inputs import (
     check_directives,
     check_fetch,
@@ -329,6 +330,8 @@ class Run:
                     state.tell(flatten(f"{action} job {job['id']} in {self.cluster.name}:{job['directory']}"))
                     if job.get("note"):
                         state.warn(job["note"])
+                    if not job["is_new"]:
+                        release_held_jobs(state.remote, find_held_jobs(state.remote, job["id"]))
             if scale and self._submitted and is_managed(self.cluster.record):
                 self._describe_detached_cluster()
             elif scale and self._submitted and self.cluster.record.elastic:

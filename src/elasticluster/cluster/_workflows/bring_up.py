@@ -87,7 +87,7 @@ class BringUp(Workflow[Plan]):
 
 
 class Resume(BringUp):
-    """Restarts a paused cluster and sets it up, which requeues the jobs that the pause ended."""
+    """Restarts a paused cluster and sets it up. The jobs that the pause ended stay held."""
 
     def __init__(
         self,

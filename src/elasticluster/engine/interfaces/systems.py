@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, TypeAlias, runtime_checkable
 
 from elasticluster._util.remote import RemoteCommand
+from elasticluster.engine.interfaces.holds import HeldJob
 from elasticluster.model import ClusterRecord, Json
 
 SizeLookup: TypeAlias = Callable[[str], Mapping[str, Json] | None]
@@ -75,6 +76,7 @@ class SystemStatus:
         problems: other problems, one line each.
         notes: informational lines, such as disk usage.
         error: why the status query failed; empty on success.
+        held_jobs: the jobs that ElastiCluster keeps from restarting.
     """
 
     name: str
@@ -84,6 +86,7 @@ class SystemStatus:
     problems: tuple[str, ...] = ()
     notes: tuple[str, ...] = ()
     error: str = ""
+    held_jobs: tuple[HeldJob, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

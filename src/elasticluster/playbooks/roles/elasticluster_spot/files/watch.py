@@ -9,6 +9,7 @@ The node is drained again at each poll, in case the controller did not answer or
 from __future__ import annotations
 
 import logging
+import re
 import subprocess
 import sys
 import time
@@ -100,9 +101,16 @@ def drain_openpbs(node: str, _warned: set[str]) -> None:
         run("/opt/pbs/bin/pbsnodes", "-C", "leaves the cluster", "-o", node)  # a setup resumes these nodes
 
 
-def drain_gridengine(_node: str, _warned: set[str]) -> None:
-    """Stop the daemon that accepts jobs, which running jobs outlive. Only the master can disable a queue."""
+def drain_gridengine(node: str, warned: set[str]) -> None:
+    """Stop the daemon that accepts jobs, which running jobs outlive. Only the master can disable a queue.
+
+    That looks like a crash to the master, so each job gets a note about the notice.
+    """
     run("systemctl", "stop", "gridengine-exec")
+    listing = run("qstat", "-u", "*", "-s", "rs", "-g", "t", "-q", f"*@{node}")
+    for job in sorted(set(re.findall(r"(?m)^ *(\d+) ", listing)) - warned):
+        run("qalter", "-ac", f"elasticluster_spot.{node}={int(time.time())}", job)
+        warned.add(job)
 
 
 DRAINS: dict[str, Callable[[str, set[str]], None]] = {

@@ -19,6 +19,7 @@ from typing import Any, Iterator, Mapping, Sequence  # noqa: UP035 - Python 3.8 
 from elasticluster.playbooks.nodelib import map_parallel, output, poll, run
 from elasticluster.playbooks.roles.gridengine.files.query import (
     BUCKET_FAULT,
+    EXECD_PORT,
     LEAVING,
     query_queues,
     read_closed,
@@ -29,7 +30,6 @@ WORKERS = "@workers"  # the queue's host group
 JOB_SHELL = "/usr/local/libexec/gridengine-job-shell"
 LOAD_SENSOR = "/usr/local/libexec/elasticluster-storage/gridengine-load-sensor"
 TMP = "/tmp"  # noqa: S108 - the default parent of the jobs' directories
-EXECD_PORT = 6445
 # `qsub -w e` ignores load values, so it rejects requests for any that the queue does not declare.
 MEMORY = "mem_free={memory_mb}M,virtual_free={memory_mb}M"
 MAX_SLOTS = 99999

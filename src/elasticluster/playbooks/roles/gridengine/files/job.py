@@ -20,17 +20,16 @@ from elasticluster.playbooks.roles.gridengine.files.query import (
     ACCOUNTING,
     CHECK_JOB,
     LIMIT_EXCEEDED,
-    ROOT,
     SIGNALLED,
     Job,
     build_qstat,
     parse_job,
     qstat,
     query_jobs,
+    skip_wrappers,
 )
 from elasticluster.playbooks.roles.gridengine.files.submission import describe, submit
 
-PROGRAMS = Path("/usr/lib/gridengine")
 MESSAGES = Path("/var/spool/gridengine/qmaster/messages")
 DELETION_RE = re.compile(
     r"(\d\d/\d\d/\d{4} \d\d:\d\d:\d\d)[^|]*\|.*\|[IW]\|(\S+) "
@@ -190,13 +189,6 @@ def infer_origin(
             other for other, end in ends.items() if int(other) < int(job) and end >= record.submitted
         ],
     }
-
-
-def skip_wrappers() -> None:
-    """Make later commands bypass Debian's wrapper scripts, which run the C preprocessor each time."""
-    if (PROGRAMS / "qstat").exists():
-        os.environ.setdefault("SGE_ROOT", str(ROOT))
-        os.environ["PATH"] = f"{PROGRAMS}:{os.environ['PATH']}"
 
 
 def report_jobs(first: str) -> None:

@@ -14,6 +14,8 @@ from elasticluster.playbooks.nodelib import output, run
 
 CHECK_JOB = "elasticluster-check"  # the prefix of the test jobs' names
 ROOT = Path("/var/lib/gridengine")
+PROGRAMS = Path("/usr/lib/gridengine")
+EXECD_PORT = 6445
 ACCOUNTING = ROOT / "default/common/accounting"
 LIMIT_EXCEEDED, SIGNALLED = "37", "100"  # values of `failed`; see sge_status(5)
 LEAVING = ROOT / "elasticluster-leaving"  # the queues that we disabled
@@ -125,6 +127,13 @@ class Queue(NamedTuple):
             if letter in letters and (not kinds or condition.kind in kinds):
                 return condition._replace(reason=condition.reason.format(node=self.node))
         return None
+
+
+def skip_wrappers() -> None:
+    """Make later commands bypass Debian's wrapper scripts, which run the C preprocessor each time."""
+    if (PROGRAMS / "qstat").exists():
+        os.environ.setdefault("SGE_ROOT", str(ROOT))
+        os.environ["PATH"] = f"{PROGRAMS}:{os.environ['PATH']}"
 
 
 def bypass(defaults: str) -> tuple[str, ...]:

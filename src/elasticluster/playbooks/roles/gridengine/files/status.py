@@ -10,6 +10,8 @@ from collections import Counter
 from typing import Any
 
 from elasticluster.playbooks.nodelib import report
+from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import list_held
+from elasticluster.playbooks.roles.gridengine.files.holds import SCHEDULER
 from elasticluster.playbooks.roles.gridengine.files.query import (
     FULL,
     LIST_QUEUES,
@@ -47,7 +49,7 @@ def main() -> None:
         {"name": name, "state": "up", "running": len(jobs), "pending": waiting[name]}
         for name, jobs in running.items()
     ]
-    report(workers=workers, partitions=partitions, notes=notes)
+    report(workers=workers, partitions=partitions, held_jobs=list_held(SCHEDULER), notes=notes)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,12 @@ directives: ['#$']
 groups:
   gridengine_master:
     nodes: 1
-    footprint: {files: [/var/lib/elasticluster-job-ids-gridengine]}
+    footprint:
+      services: [elasticluster-holds-gridengine.service]
+      files:
+        - /etc/systemd/system/elasticluster-holds-gridengine.service
+        - /var/lib/elasticluster-holds
+        - /var/lib/elasticluster-job-ids-gridengine
   gridengine_worker:
     runs_jobs: true
     pull: true
@@ -26,7 +31,7 @@ footprint:
     - /var/lib/gridengine/elasticluster-leaving
   data: [/var/spool/gridengine/spooldb, /var/spool/gridengine/qmaster, /var/spool/gridengine/execd]
 power_off:
-  stop_first: [gridengine-master.service]
+  stop_first: [elasticluster-holds-gridengine.service, gridengine-master.service]
   kill_jobs: [gridengine-exec.service]
   job_processes: [sge_shepherd]
 formats:

@@ -117,3 +117,11 @@
     watch: 1
     log: /var/spool/gridengine/execd/*/messages
   when: gridengine_is_worker
+
+- name: Hold the jobs that a pause interrupts
+  ansible.builtin.include_role:
+    name: elasticluster_holds
+  vars:
+    elasticluster_holds_scheduler: gridengine
+    elasticluster_holds_controller: gridengine-master.service
+  when: gridengine_is_master and "elasticluster_set_up" not in group_names

@@ -10,6 +10,8 @@ import re
 from typing import Any
 
 from elasticluster.playbooks.nodelib import confirm_lost, output, report
+from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import list_held
+from elasticluster.playbooks.roles.htcondor.files.holds import SCHEDULER
 from elasticluster.playbooks.roles.htcondor.files.query import (
     HELD,
     IDLE,
@@ -79,6 +81,7 @@ def main() -> None:
         partitions=[queue_status(output("condor_q", "-totals"))],
         # No HTCondor command requeues a job whose node has restarted.
         problems=[f"{job}. `setup` and the autoscaler requeue it" for job in confirm_lost(find_lost)],
+        held_jobs=list_held(SCHEDULER),
         notes=describe_stuck_jobs(slots),
     )
 

@@ -4,7 +4,14 @@ directives: ['#CONDOR']
 groups:
   condor_master:
     nodes: 1
-    footprint: {files: [/var/lib/elasticluster-job-ids-htcondor]}
+    footprint:
+      services: [elasticluster-holds-htcondor.service]
+      files:
+        - /etc/systemd/system/elasticluster-holds-htcondor.service
+        - /var/lib/elasticluster-holds
+        - /var/lib/elasticluster-job-ids-htcondor
+    # Not on workers, whose jobs could restart elsewhere before they are held.
+    power_off: {stop_first: [elasticluster-holds-htcondor.service, condor.service]}
     runs_jobs: true
   condor_worker:
     runs_jobs: true
@@ -28,7 +35,6 @@ footprint:
     - /etc/systemd/system/condor.service.d
   data: [/var/spool/condor, /var/lib/condor/spool]
 power_off:
-  stop_first: [condor.service]
   job_processes: [condor_starter]
 formats:
   htcondor_conf: nullable_settings

@@ -63,3 +63,11 @@
   when: htcondor_is_master and not elasticluster_pending | default({})
   register: htcondor_updated
   changed_when: htcondor_updated.stdout != ""
+
+- name: Hold the jobs that a pause interrupts
+  ansible.builtin.include_role:
+    name: elasticluster_holds
+  vars:
+    elasticluster_holds_scheduler: htcondor
+    elasticluster_holds_controller: condor.service
+  when: htcondor_is_master and "elasticluster_set_up" not in group_names

@@ -11,6 +11,8 @@ import re
 from typing import Any
 
 from elasticluster.playbooks.nodelib import confirm_lost, output, report
+from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import list_held
+from elasticluster.playbooks.roles.pbspro.files.holds import SCHEDULER
 from elasticluster.playbooks.roles.pbspro.files.jobs import describe_lost_job, observe_lost_jobs
 from elasticluster.playbooks.roles.pbspro.files.query import UNUSABLE, get_states, query_nodes
 
@@ -49,6 +51,7 @@ def main() -> None:
         workers={name: worker_status(name, node) for name, node in query_nodes().items()},
         partitions=[queue_status(name, settings) for name, settings in queues.items()],
         problems=problems,
+        held_jobs=list_held(SCHEDULER),
     )
 
 

@@ -3,8 +3,14 @@ class: batch
 groups:
   pbspro_master:
     nodes: 1
-    footprint: {files: [/var/lib/elasticluster-job-ids-pbspro]}
-    power_off: {stop_first: [pbs.service]} # not on workers, where this unit runs the jobs
+    footprint:
+      services: [elasticluster-holds-pbspro.service]
+      files:
+        - /etc/systemd/system/elasticluster-holds-pbspro.service
+        - /var/lib/elasticluster-holds
+        - /var/lib/elasticluster-job-ids-pbspro
+    # Not on workers, where pbs.service runs the jobs.
+    power_off: {stop_first: [elasticluster-holds-pbspro.service, pbs.service]}
   pbspro_worker:
     runs_jobs: true
     power_off: {kill_jobs: [pbs.service]}

@@ -109,3 +109,11 @@
   ansible.builtin.fail:
     msg: "not usable because the server node {{ pbspro_master }} failed"
   when: pbspro_has_lost_master
+
+- name: Hold the jobs that a pause interrupts
+  ansible.builtin.include_role:
+    name: elasticluster_holds
+  vars:
+    elasticluster_holds_scheduler: pbspro
+    elasticluster_holds_controller: pbs.service
+  when: pbspro_is_master and "elasticluster_set_up" not in group_names

@@ -18,14 +18,17 @@
 
 from __future__ import annotations
 
+import contextlib
 import sys
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from pathlib import Path
 
 from elasticluster.playbooks.nodelib import poll, report, report_busy, run
+from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import update
 from elasticluster.playbooks.roles.slurm.files.conf import list_absent
 from elasticluster.playbooks.roles.slurm.files.dispatch import requeue_lost_jobs
+from elasticluster.playbooks.roles.slurm.files.holds import SCHEDULER
 from elasticluster.playbooks.roles.slurm.files.query import (
     INTERRUPTED,
     LEAVING,
@@ -70,6 +73,10 @@ def requeue_jobs(jobs: Iterable[str]) -> list[str]:
 def leave(mode: str, seconds: str, *names: str) -> None:
     lost = read_input().split()
     reasons = {name: LOST if name in lost else LEAVING for name in names}
+    if any(worker.reason == INTERRUPTED for worker in query_workers().values()):
+        # Removing a node erases its notice, without which its jobs would seem to have crashed it.
+        with contextlib.suppress(OSError):
+            update(SCHEDULER)
     drain_nodes(reasons)
 
     def wait_for_jobs(timeout: float, ignored: Collection[str] = ()) -> list[tuple[str, str]]:

@@ -12,11 +12,13 @@ from collections import Counter
 from typing import Any
 
 from elasticluster.playbooks.nodelib import confirm_lost, poll, report
+from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import list_held
 from elasticluster.playbooks.roles.slurm.files.dispatch import (
     describe_lost_job,
     lock_pauses,
     observe_lost_jobs,
 )
+from elasticluster.playbooks.roles.slurm.files.holds import SCHEDULER
 from elasticluster.playbooks.roles.slurm.files.query import (
     BUSY,
     ENDED,
@@ -77,6 +79,7 @@ def main() -> None:
         workers={name: describe_worker(worker) for name, worker in workers.items()},
         partitions=summarize_partitions(partitions, jobs),
         problems=[describe_lost_job(job) for job in confirm_lost(observe_lost_jobs)],
+        held_jobs=list_held(SCHEDULER),
         notes=[f"Jobs that cannot start ({reason}): {count}" for reason, count in sorted(stuck.items())],
     )
 

@@ -41,6 +41,9 @@ from pathlib import Path
 from typing import Any
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
+_CONF = Path("/etc/slurm/slurm.conf")
+_OVERRIDE = Path("/etc/systemd/system/slurmd.service.d/elasticluster.conf")
+_TASK_PROLOG = Path("/usr/local/libexec/slurm-task-prolog")
 _PLUGINS = ("/usr/lib/*/slurm-wlm", "/usr/lib64/slurm")
 _PMIX = ("/usr/lib/*/pmix2/lib/libpmix.so.2", "/usr/lib/*/libpmix.so.2", "/usr/lib64/libpmix.so.2")
 _HARDWARE = ("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore", "RealMemory")
@@ -128,6 +131,8 @@ def run_module(params: dict[str, Any]) -> dict[str, Any]:
         "tmp_mb": shutil.disk_usage(tmp).total >> 20 if tmp.is_dir() else 0,
         "booted": detect_boot_time(),
         "jobs": list_live_jobs(),
+        "appends": _CONF.exists() and "\njobfileappend=" in _CONF.read_text(errors="replace").lower(),
+        "lacks_prolog": _OVERRIDE.exists() and not _TASK_PROLOG.exists(),
         "gpus": find_paths("/dev/nvidia[0-9]*"),
         "pmix": next(iter(find_paths(*_PMIX)), ""),
         "first_job": int(first_job.read_text()) if first_job.is_file() else 0,

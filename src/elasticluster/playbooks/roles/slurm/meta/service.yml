@@ -4,7 +4,12 @@ directives: ['#SBATCH', '#PBS']
 groups:
   slurm_master:
     nodes: 1
-    footprint: {files: [/var/lib/elasticluster-job-ids-slurm]}
+    footprint:
+      services: [elasticluster-holds-slurm.service]
+      files:
+        - /etc/systemd/system/elasticluster-holds-slurm.service
+        - /var/lib/elasticluster-holds
+        - /var/lib/elasticluster-job-ids-slurm
     footprint_if:
       slurm_accounting: {services: [slurmdbd.service, mariadb.service]}
   slurm_worker:
@@ -63,7 +68,7 @@ footprint:
     - /var/spool/elasticluster-mail
   data: [/var/lib/slurm/slurmctld, /var/lib/slurm/slurmd, /var/spool/slurm/ctld, /var/spool/slurm/d]
 power_off:
-  stop_first: [slurmctld.service]
+  stop_first: [elasticluster-holds-slurm.service, slurmctld.service]
   kill_jobs: [slurmd.service, slurmstepd.scope]
   job_processes: ['slurmstepd: [']
 formats:

@@ -65,7 +65,7 @@
 - name: Install the task prolog before slurm.conf names it # a running worker may be from an earlier release
   elasticluster_files:
     files: ["{{ slurm_task_prolog_file }}"]
-  when: slurm_is_worker and common_user_processes | default("") != "" and not elasticluster_joining | default([])
+  when: slurm_is_worker and slurm_node.lacks_prolog | default(false)
 
 - name: Set up the controller and submit hosts
   ansible.builtin.include_tasks: frontend.yml
@@ -109,3 +109,11 @@
   when: slurm_is_controller and not elasticluster_pending | default({})
   register: slurm_updated
   changed_when: slurm_updated.rc == 0 and (slurm_updated.stdout | from_json).changed
+
+- name: Hold the jobs that a pause interrupts
+  ansible.builtin.include_role:
+    name: elasticluster_holds
+  vars:
+    elasticluster_holds_scheduler: slurm
+    elasticluster_holds_controller: slurmctld.service
+  when: slurm_is_controller and "elasticluster_set_up" not in group_names

@@ -67,6 +67,8 @@ slurm_all_partitions: >-
   {{ slurm_partitions | slurm_partition_table(slurm_partition, slurm_kinds, slurm_workers, hostvars, slurm_elastic)
      | slurm_with_drivers(slurm_worker_table[slurm_master] if slurm_driver_kind else none, slurm_kinds) }}
 
+slurm_keeps_logs: >- # this needs the task prolog, which a resize does not install on the existing workers
+  {{ slurm_master not in groups.elasticluster_set_up | default([]) or hostvars[slurm_master].slurm_node.appends | default(false) }}
 slurm_limits_processes: >- # on any worker, including future ones
   {{ (slurm_workers | map("extract", hostvars) | list + slurm_elastic | map(attribute="vars") | list)
      | map(attribute="common_user_processes", default="") | reject("in", ["", "none"]) | length > 0 }}
