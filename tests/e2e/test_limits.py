@@ -58,7 +58,7 @@ def test_files_and_jobs_survive_lifetime_expiry_after_a_failed_setup(user, engin
     user.ok("resume", "slurm", "--no-setup", "--lifetime", "1m")
     status = wait_for_power_off(user, engine)
     assert (status["paused_by"], status["cost"]["accuracy"]) == ("lifetime", "about")
-    user.ok("resume", "slurm")
+    assert f"Holding job {job}," in user.ok("resume", "slurm")
     assert user.ssh("cat started fixed") == "kept\n"
     assert "Restarts=1" in user.ssh(f"scontrol show job {job}; scancel {job}")
     user.ok("extend", "slurm", "1h")

@@ -11,6 +11,7 @@ from tests.simulation import (
     classroom,
     console,
     edits,
+    holds,
     reports,
     reruns,
     worker_images,
@@ -49,6 +50,7 @@ TURNS = [
     *classroom.TURNS,
     *console.TURNS,
     *edits.TURNS,
+    *holds.TURNS,
     *worker_images.TURNS,
 ]
 EDITS = [{"flavor": "large"}, {"flavor": "small"}, {"budget": 400}, {"budget": 60}, {"lifetime": "30h"}]
@@ -79,6 +81,8 @@ class Semester(LongLived, Sequence):
         self.use_console = console.Console(self).use_console
         self.edits = edits.Edits(self)
         self.fail_edit = self.edits.fail_edit
+        self.interrupt_jobs = holds.Holds(self).interrupt_jobs
+        self.crash_workers = holds.Holds(self).crash_workers
         self.images = worker_images.WorkerImages(self)
         self.replace_image = self.images.replace_image
         self.turns = self.random.sample(TURNS, self.random.randint(3, 9))

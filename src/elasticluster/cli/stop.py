@@ -16,8 +16,8 @@ if TYPE_CHECKING:
     from elasticluster.cluster._workflows.stop import Shutdown
 
 _PAUSED_JOBS = (
-    "Running jobs will be terminated. After `resume`, batch systems rerun them from the beginning "
-    "unless they were submitted as not rerunnable."
+    "Running jobs will be terminated. Rerunnable batch jobs are held, and `resume --release` runs them "
+    "again from the beginning."
 )
 
 

@@ -34,6 +34,7 @@ from elasticluster.cluster._guest_copy import GuestCopy
 from elasticluster.cluster._handle import DEFAULT_INTERVAL, Handle, Wait
 from elasticluster.cluster._handout import Handout, fetch_handout
 from elasticluster.cluster._history.losses import log_status_losses
+from elasticluster.cluster._holds import announce_held_jobs
 from elasticluster.cluster._node import Node
 from elasticluster.cluster._providers import Providers, describe_provider
 from elasticluster.cluster._repository import Repository
@@ -664,6 +665,7 @@ class Cluster(DictAccessMixin):
         setup: bool = False,
         change_flavors: bool = False,
         overrides: Mapping[str, object] | None = None,
+        release: bool = False,
     ) -> None:
         """Start paused instances again and wait for SSH login; their addresses may have changed.
 
@@ -674,6 +676,7 @@ class Cluster(DictAccessMixin):
                 resume``. Otherwise, call :meth:`setup` before submitting jobs.
             change_flavors: start the nodes on the template's flavors, keeping their disks. Implies `setup`.
             overrides: values that replace the template's, as for ``--set``. Implies `setup`.
+            release: run the jobs in ``status().held_jobs`` again, from the beginning. Implies `setup`.
 
         Raises:
             ClusterNotFound: the cluster has been stopped.
@@ -681,7 +684,7 @@ class Cluster(DictAccessMixin):
             ClusterNotReady: too few nodes are usable, or setup failed.
         """
         self._handle.reload(keep_edits=True)  # otherwise, a destroyed cluster would be created again
-        if setup or change_flavors or overrides:
+        if setup or change_flavors or overrides or release:
             self._reread_configuration()
             workflow = Resume(self._handle, lifetime=lifetime)
             workflow.override(overrides or {})
@@ -690,6 +693,7 @@ class Cluster(DictAccessMixin):
             self.start()
         else:
             self._start_nodes(StartOptions(lifetime=parse_lifetime(lifetime)))
+        announce_held_jobs(self._handle, releases=release)
 
     def _reread_configuration(self) -> None:
         """Use the configuration as it is now, as a command would."""

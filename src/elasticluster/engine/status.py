@@ -12,6 +12,7 @@ from elasticluster.engine.backups import BackupStatus, read_backup_status
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.summary import ClusterState, read_state
 from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
+from elasticluster.engine.interfaces.holds import HeldJob
 from elasticluster.engine.interfaces.systems import BATCH, UP, SystemStatus, Worker
 from elasticluster.engine.launch.connect import instance_state_failure, missing_instance_failure
 from elasticluster.engine.limits.activity import Activity, read_activity
@@ -131,6 +132,11 @@ class Status:
         """The batch system or, failing that, the first service that has workers."""
         batch = (system for system in self.systems if system.kind == BATCH)
         return next(batch, next((system for system in self.systems if system.workers), None))
+
+    @property
+    def held_jobs(self) -> tuple[HeldJob, ...]:
+        """The jobs that wait for ``resume --release``. Those that a user has held are not among them."""
+        return tuple(job for system in self.systems for job in system.held_jobs)
 
     @property
     def faulty_nodes(self) -> tuple[NodeStatus, ...]:

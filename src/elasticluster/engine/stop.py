@@ -11,6 +11,7 @@ from elasticluster.engine._accounting.observe import log_running, log_stops, not
 from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine.account import check_account, list_cluster_instances
 from elasticluster.engine.events import Phase
+from elasticluster.engine.holds import interrupt_jobs, recover_jobs
 from elasticluster.engine.home_server import find_server, list_servers
 from elasticluster.engine.hosts.claims import reject_pause, warn_still_claimed
 from elasticluster.engine.launch.connect import write_known_hosts
@@ -237,6 +238,8 @@ def pause_cluster_nodes(
         delete_builders(operation, list_builders(cluster, listing), "the cluster is being paused")
     report_shutdown(operation, instances, listing, pausing=True)
     before = [operation.node(name) for name in instances]
+    if whole:
+        interrupt_jobs(operation.cluster, context, [node.name for node in before if node.usable])
     # Store the state first: some providers need it to distinguish stopped instances from new ones.
     operation.update(replace(node, state=NodeState.PAUSED, failure=None) for node in before)
     with operation.phase(Phase.PAUSE, len(instances)):
@@ -256,6 +259,7 @@ def pause_cluster_nodes(
     write_known_hosts(operation)
     operation.save()
     relax_budget(operation)
+    recover_jobs(operation.cluster, context, [name for name in instances if instances[name] in failures])
     _raise_failures(cluster, failures, "paused")
     return operation.cluster
 
