@@ -13,6 +13,7 @@ from tests.lifecycle.driver import load_driver
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.existing_hosts import Lab, build_config
 from tests.support.e2e.images import slurm_image
+from tests.support.e2e.outsider import PROBE, run_in
 from tests.support.e2e.pages import page
 from tests.support.e2e.python_index import python_index
 
@@ -31,6 +32,13 @@ TOOL_ROLE = {
     "meta/service.yml": "class: storage\ngroups: {tool: {}}\nanswers: tool\nfootprint: {links: [/opt/tool]}",
     "tasks/main.yml": "- command: ln -sfn /opt/tool-2 /opt/tool",
     "tasks/check.yml": "- command: test -d /opt/tool",
+}
+WEB_ROLE = {
+    "meta/service.yml": (
+        "class: data\ngroups: {web_master: {nodes: 1}, web_worker: {}}\nanswers: web_master\n"
+        "unauthenticated_ports: [7000]\nfootprint: {services: [web.service]}"
+    ),
+    "tasks/main.yml": "- raw: systemd-run -u web python3 -m http.server -d /srv 7000 || true",
 }
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 CLAIM_WITHOUT_RESULT = """
@@ -81,6 +89,33 @@ def reject(user, *arguments):
     assert result.returncode
     assert not user.uuids()
     return result.stderr
+
+
+def write_role(user, role, files):
+    for name, text in files.items():
+        path = user.home / ".elasticluster/roles" / role / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+
+
+def test_host_in_the_same_subnet_reaches_unauthenticated_ports_only_while_it_is_a_node(make_user, hosts):
+    head, worker, neighbor = hosts
+    user = make_user(groups=("web_master", "web_worker"), setup="global_var_common_shared_home=none")
+    write_role(user, "web", WEB_ROLE)
+
+    def list_open_ports(source, *targets):
+        return [
+            sorted(run_in(source.container, PROBE, host.address, "22", "7000").split()) for host in targets
+        ]
+
+    user.ok("start", "lab", "--yes")
+    assert list_open_ports(worker, head) == [["22", "7000"]]
+    assert list_open_ports(neighbor, head, worker) == [["22"]] * 2
+    user.ok("resize", "lab", "--add", "1:compute", "--yes")
+    assert list_open_ports(neighbor, head, worker) == [["22", "7000"]] * 2
+    user.ok("remove-node", "--yes", "lab", "compute002")
+    assert list_open_ports(neighbor, head, worker) == [["22"]] * 2
+    user.ok("stop", "--yes", "lab")
 
 
 def test_init_checks_the_hosts_and_writes_a_template_for_them(make_user, lab, hosts):
@@ -313,10 +348,7 @@ def test_stopping_the_cluster_restores_host_settings_that_are_behind_symlinks(ne
     setup = f'{SLURM}global_var_common_mounts=["tmpfs /scratch/ tmpfs rw", "tmpfs /data tmpfs rw"]'
     groups = ("slurm_master,tool", "slurm_worker")
     user.configure(build_config(lab.key, host.address, "localhost", groups, count=0, setup=setup))
-    for name, text in TOOL_ROLE.items():
-        path = user.home / ".elasticluster/roles/tool" / name
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text)
+    write_role(user, "tool", TOOL_ROLE)
     user.ok("start", "lab", "--yes")
     assert host.run("readlink /opt/tool") == "/opt/tool-2\n"
     assert host.run("grep -c ' /scratch \\| /srv/data ' /proc/mounts") == "2\n"

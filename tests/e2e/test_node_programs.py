@@ -114,12 +114,13 @@ def test_wrong_bucket_region_is_reported_with_the_right_one(run):
 
 
 @pytest.mark.full
-def test_ufw_admits_the_subnet_and_exactly_the_open_ports(run):
+def test_ufw_admits_the_subnet_or_the_nodes_and_exactly_the_open_ports(run):
     def connects(source, port):
         return run("python3", CONNECT.format(source=source, port=port)) == "True"
 
-    def open_ports(*entries):
-        arguments = json.dumps({"_ansible_check_mode": False, "state": "absent", "open": entries})
+    def open_ports(*entries, nodes=()):
+        task = {"state": "absent", "open": entries, "nodes": {address: [] for address in nodes}}
+        arguments = json.dumps({"_ansible_check_mode": False, **task})
         source = (PLAYBOOKS / "library/elasticluster_firewall.py").read_text()
         return json.loads(run("python3", source.replace(JSONARGS, arguments)))["changed"]
 
@@ -135,3 +136,9 @@ def test_ufw_admits_the_subnet_and_exactly_the_open_ports(run):
     assert open_ports("8002/tcp")
     assert [connects("10.9.0.2", port) for port in (8001, 8002)] == [False, True]
     assert [open_ports(), open_ports(), connects("10.9.0.2", 8002)] == [True, False, False]
+
+    run("ufw allow from 10.9.0.2")  # the administrator's rule
+    assert [open_ports(nodes=["10.0.0.1", "10.0.0.2", "10.9.0.2"]) for _ in range(2)] == [True, False]
+    assert connects("10.0.0.2", 2049)
+    assert open_ports(nodes=["10.0.0.1"])
+    assert [connects(source, 2049) for source in ("10.0.0.2", "10.9.0.2")] == [False, True]

@@ -6,6 +6,7 @@ import pytest
 from tests.support.e2e.images import built
 from tests.support.e2e.nodes import container
 from tests.support.paths import SUPPORT
+from tests.support.playbooks.modules import JSONARGS
 
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
@@ -91,6 +92,17 @@ def test_slurm_keeps_its_state_directory_after_an_upgrade(shell):
 def test_firewalld_trusts_the_cluster_network(shell):
     subnet = shell("ip -4 route show scope link").split()[0]
     assert subnet in shell("firewall-cmd --zone=trusted --list-sources").split()
+
+
+def test_firewalld_stops_trusting_a_removed_node_but_keeps_the_administrators_sources(shell):
+    def trust(*addresses):
+        task = {"state": "extended", "subnets": [], "nodes": {address: [] for address in addresses}}
+        source = (ROLES.parent / "library/elasticluster_firewall.py").read_text()
+        shell('python3 -c "$1"', source.replace(JSONARGS, json.dumps({"_ansible_check_mode": False, **task})))
+        return {*shell("firewall-cmd --zone=trusted --list-sources").split()}
+
+    shell("firewall-cmd --permanent --zone=trusted --add-source=10.250.0.9")
+    assert trust("10.250.0.1", "10.250.0.2", "10.250.0.9") - trust("10.250.0.1") == {"10.250.0.2"}
 
 
 def test_needrestart_restarts_no_service(shell):

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from elasticluster.engine.interfaces.network import FirewallInspector
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.storage.checks import get_local_disks
+from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, Json, NodeSpec
 
 
@@ -27,15 +29,30 @@ def check_sizes(cluster: ClusterRecord, context: Context) -> None:
     )
 
 
+def _describe_network(cluster: ClusterRecord, context: Context) -> Mapping[str, Json]:
+    """Return the fact ``exposed`` if any node lacks a cloud firewall, or if that is unknown."""
+    provider = context.provider
+    is_exposed = cluster.uses_existing_hosts
+    if isinstance(provider, FirewallInspector):
+        try:
+            is_exposed = not all(provider.has_cloud_firewall(node.spec) for node in cluster.nodes)
+        except CloudProviderError:  # the stricter rules work on every network
+            is_exposed = True
+    return {"exposed": True} if is_exposed else {}
+
+
 def make_setup_job(
     cluster: ClusterRecord, context: Context, *, extra_args: tuple[str, ...] = (), verbosity: int = 0
 ) -> SetupJob:
     sizes = {flavor: context.provider.node_vars(flavor) for flavor in {n.spec.flavor for n in cluster.nodes}}
+    network = _describe_network(cluster, context)
     return SetupJob(
         cluster=cluster,
         key=context.store.key_pair(cluster),
         known_hosts_path=context.store.known_hosts_path(cluster.name),
-        node_vars={node.name: _add_gpus(sizes[node.spec.flavor], node.spec) for node in cluster.nodes},
+        node_vars={
+            node.name: {**_add_gpus(sizes[node.spec.flavor], node.spec), **network} for node in cluster.nodes
+        },
         kind_vars={kind: get_node_size(context, elastic.spec) for kind, elastic in cluster.elastic.items()},
         extra_args=extra_args,
         verbosity=verbosity,

@@ -34,7 +34,7 @@ _BASE = Footprint(
     ),
     changes=(
         "login banner: added after the host's own",
-        "firewall: firewalld or ufw, if it is running, trusts the nodes' subnet",
+        "firewall: firewalld or ufw, if it is running, trusts the other nodes",
         "packages: installed as needed, and not removed afterwards",
     ),
 )

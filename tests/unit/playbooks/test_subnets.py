@@ -10,7 +10,8 @@ from tests.support.playbooks.filters import filters
 from elasticluster.setup.settings import PLAYBOOKS
 
 FILTERS = filters("common")
-find_networks = runpy.run_path(str(PLAYBOOKS / "library/elasticluster_subnet.py"))["find_networks"]
+SUBNET = runpy.run_path(str(PLAYBOOKS / "library/elasticluster_subnet.py"))
+find_networks = SUBNET["find_networks"]
 
 
 def test_only_networks_attached_to_the_cluster_interface_are_trusted() -> None:
@@ -43,3 +44,20 @@ def test_firewall_keeps_trusting_stored_subnets_but_not_addresses_of_removed_nod
     reports = [{"subnet": "10.0.1.0/24", "firewall": {"subnets": ["10.0.2.0/24", "10.9.9.9"]}}]
     subnets = FILTERS["common_select_subnets"](reports, ["10.0.1.5", "10.0.2.5", "10.0.3.5"])
     assert subnets == ["10.0.1.0/24", "10.0.2.0/24", "10.0.3.5"]
+
+
+def test_aliases_are_the_lasting_addresses_in_the_networks_of_the_cluster_interface() -> None:
+    entries = [
+        *({"local": text, "scope": "global"} for text in ("10.1.0.5", "10.1.0.6", "172.17.0.1", "fd00::5")),
+        {"local": "fd00::77", "scope": "global", "temporary": True},
+        {"local": "fe80::5", "scope": "link"},
+    ]
+    networks = ["10.1.0.0/24", "fd00::/64", "fe80::/64"]
+    assert SUBNET["find_aliases"]("10.1.0.5", networks, [{"addr_info": entries}]) == ["10.1.0.6", "fd00::5"]
+
+
+def test_exposed_nodes_keep_the_aliases_of_absent_nodes_and_drop_removed_nodes() -> None:
+    saved = {"10.0.0.1": ["10.0.0.91"], "10.0.0.2": ["10.0.0.92"], "10.0.0.3": ["10.0.0.93"]}
+    reports = [{"address": "10.0.0.1", "aliases": [], "nodes": saved}]
+    nodes = FILTERS["common_select_nodes"](reports, ["10.0.0.1", "10.0.0.2", "10.0.0.4"])
+    assert nodes == {"10.0.0.1": [], "10.0.0.2": ["10.0.0.92"], "10.0.0.4": []}

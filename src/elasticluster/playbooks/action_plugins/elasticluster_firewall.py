@@ -9,6 +9,7 @@ ActionModule = runpy.run_path(str(Path(__file__).resolve().parents[1] / "validat
 ]
 ActionModule.argument_spec = {
     "state": {"type": "str", "choices": ["present", "absent", "extended"], "default": "present"},
+    "nodes": {"type": "dict", "default": {}},
     "ssh_port": {"type": "int", "default": 22},
     **{
         name: {"type": "list", "elements": "str", "default": []}

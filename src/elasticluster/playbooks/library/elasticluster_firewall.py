@@ -5,9 +5,12 @@
 The rules have their own nftables table and only drop packets, so firewalld and other firewalls keep working.
 
 Options:
-    state: ``present``; ``absent`` deletes the rules; ``extended`` adds `subnets` to existing rules.
+    state: ``present``; ``absent`` deletes the rules; ``extended`` adds `subnets` to existing rules, and
+        replaces their `nodes`.
     ports: as ``8088/tcp`` or ``8030-8033/tcp``.
     subnets: the cluster's networks.
+    nodes: on a network that others share, each node's address with a list of its other addresses. A running
+        firewalld or ufw trusts exactly these too.
     trusted: other networks that may connect.
     ssh_port: stays open even if it is within a port range.
     open: ports that `sources` may reach as well. They are also opened in a running firewalld or ufw.
@@ -23,6 +26,7 @@ sys.path = [*filter(None, sys.path)]  # do not import from the login user's dire
 
 import json
 import os
+import re
 import shutil
 import subprocess
 from ipaddress import collapse_addresses, ip_network
@@ -31,6 +35,9 @@ from typing import Any
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 STATE = Path("/etc/elasticluster/firewall.json")
+NODES = Path("/etc/elasticluster/firewall-nodes.json")
+ADDED_SOURCES = Path("/etc/elasticluster/firewalld-sources.json")  # firewalld's sources have no comments
+UFW_RULE_RE = re.compile(r"^Anywhere.* ALLOW +(\S+) +# ElastiCluster$", re.MULTILINE)
 RULES = Path("/etc/elasticluster/firewall.nft")
 SERVICE = Path("/etc/firewalld/services/elasticluster.xml")
 PROFILE = Path("/etc/ufw/applications.d/elasticluster")
@@ -88,13 +95,14 @@ def match_ports(entry: str) -> str:
 
 def format_rules(state: dict[str, Any]) -> str:
     """Return an nftables script that replaces the table in one transaction."""
+    admitted = [*state["subnets"], *state.get("nodes", ()), *state["trusted"]]
     # Filtering only connection requests lets replies reach ephemeral ports without connection tracking.
     rules = [
         "tcp flags & (syn | ack) != syn accept",
         "iif lo accept",
         f"tcp dport {state['ssh_port']} accept",
     ]
-    rules += [f"{source} accept" for source in match_sources(state["subnets"] + state["trusted"])]
+    rules += [f"{source} accept" for source in match_sources(admitted)]
     for entry in state.get("open", ()):
         sources = match_sources(state["sources"]) if "sources" in state else [""]
         rules += [f"{source} {match_ports(entry)} accept".strip() for source in sources]
@@ -197,20 +205,65 @@ def open_in_ufw(entries: list[str]) -> bool:
     return True
 
 
-def add_subnets(subnets: list[str]) -> bool:
+def trust_in_firewalld(addresses: set[str]) -> bool:
+    """Trust these addresses instead of the earlier ones. The administrator's own sources stay."""
+    if run_command("systemctl", "is-active", "firewalld").returncode:
+        return False
+    zone = ("firewall-cmd", "--permanent", "--zone=trusted")
+    present = {*run_command(*zone, "--list-sources", check=True).stdout.split()}
+    added = {*json.loads(ADDED_SOURCES.read_text())} if ADDED_SOURCES.exists() else set()
+    changes = {"--add-source": addresses - present, "--remove-source": (added & present) - addresses}
+    write_file(ADDED_SOURCES, json.dumps(sorted(added | changes["--add-source"])))
+    for option, sources in changes.items():
+        if sources:
+            run_command(*zone, *(f"{option}={source}" for source in sorted(sources)), check=True)
+    if any(changes.values()):
+        run_command("firewall-cmd", "--reload", check=True)
+    write_file(ADDED_SOURCES, json.dumps(sorted((added | changes["--add-source"]) & addresses)))
+    return any(changes.values())
+
+
+def trust_in_ufw(addresses: set[str]) -> bool:
+    """Trust these addresses instead of the earlier ones. The administrator's own rules stay."""
+    ufw = find_program("ufw")
+    if not ufw or not (status := run_command(ufw, "status").stdout).startswith("Status: active"):
+        return False
+    added = {*UFW_RULE_RE.findall(status)}
+    for source in sorted(addresses - added):  # ufw skips a rule that exists
+        run_command(ufw, "prepend", "allow", "from", source, "comment", "ElastiCluster", check=True)
+    for source in sorted(added - addresses):
+        run_command(ufw, "delete", "allow", "from", source, check=True)
+    return added != addresses and run_command(ufw, "status").stdout != status
+
+
+def trust_nodes(nodes: dict[str, list[str]]) -> bool:
+    if not nodes:
+        return False
+    aliases = (alias for others in nodes.values() for alias in others)
+    addresses = {*nodes, *(alias for alias in aliases if ":" not in alias)}  # ufw may have IPv6 turned off
+    changed = trust_in_firewalld(addresses) | trust_in_ufw(addresses)
+    return write_file(NODES, json.dumps(nodes, sort_keys=True)) or changed
+
+
+def extend_rules(subnets: list[str], nodes: list[str]) -> bool:
     if not STATE.exists():
         return False
     state = json.loads(STATE.read_text())
+    if nodes:
+        state["nodes"] = sorted(nodes)
     return apply_rules({**state, "subnets": sorted({*state["subnets"], *subnets})})
 
 
 def apply(params: dict[str, Any]) -> bool:
+    changed = trust_nodes(params["nodes"])
+    nodes = [address for first, others in params["nodes"].items() for address in (first, *others)]
     if params["state"] == "extended":
-        return add_subnets(params["subnets"])
-    changed = open_in_firewalld(params["open"]) | open_in_ufw(params["open"])
+        return extend_rules(params["subnets"], nodes) or changed
+    changed |= open_in_firewalld(params["open"]) | open_in_ufw(params["open"])
     if params["state"] == "absent" or not params["ports"]:
         return delete_rules() or changed
-    lists = ["ports", "subnets", "trusted", *filter(params.get, ("open", "sources", "shared"))]
+    params = {**params, "nodes": nodes}
+    lists = ["ports", "subnets", "trusted", *filter(params.get, ("nodes", "open", "sources", "shared"))]
     state = {name: sorted({*params[name]}) for name in lists}
     return apply_rules({**state, "ssh_port": params["ssh_port"]}) or changed
 

@@ -6,8 +6,11 @@ Options:
     address: the node's address in the cluster.
 
 Returns:
+    address: the same address.
     subnet: the network that contains the address.
     neighbors: all networks that are directly attached to the same interface, IPv6 included.
+    aliases: the node's other addresses in those networks, from which it may connect.
+    nodes: the `nodes` that ``elasticluster_firewall`` last admitted.
     firewall: the state that ``elasticluster_firewall`` last applied; empty if it has never run.
 """
 
@@ -26,6 +29,7 @@ from typing import Any
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 STATE = Path("/etc/elasticluster/firewall.json")
+NODES = Path("/etc/elasticluster/firewall-nodes.json")
 ASSUMED_PREFIX = 20  # the size of the subnets in Google's default network
 
 
@@ -63,23 +67,42 @@ def find_networks(address: str, routes: list[dict[str, Any]]) -> tuple[str, list
     return subnet, [str(network) for network, device in attached if device == interface]
 
 
-def list_routes(family: str) -> subprocess.CompletedProcess[str]:
+def find_aliases(address: str, neighbors: list[str], interfaces: list[dict[str, Any]]) -> list[str]:
+    """Return the other lasting addresses in `neighbors`. `interfaces` comes from ``ip --json address``."""
+    networks = [*map(ip_network, neighbors)]
+    own = {
+        entry["local"]
+        for interface in interfaces
+        for entry in interface.get("addr_info", ())
+        if entry.get("scope") == "global" and not entry.get("temporary")
+    }
+    return sorted(text for text in own - {address} if any(ip_address(text) in net for net in networks))
+
+
+def query(*arguments: str) -> subprocess.CompletedProcess[str]:
     env = {**os.environ, "PATH": f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"}
-    command = ["ip", "--json", family, "route"]
+    command = ["ip", "--json", *arguments]
     return subprocess.run(command, input="", env=env, capture_output=True, text=True, check=False)
 
 
 def run_module(params: dict[str, Any]) -> dict[str, Any]:
     try:
-        ipv4, ipv6 = list_routes("-4"), list_routes("-6")
+        ipv4, ipv6, interfaces = query("-4", "route"), query("-6", "route"), query("address")
     except OSError as error:
         return {"failed": True, "msg": str(error)}
     if ipv4.returncode:  # a failure for IPv6 is ignored, because it may be disabled
         return {"failed": True, "msg": f"ip route: {ipv4.stderr.strip()}"}
     outputs = (result.stdout for result in (ipv4, ipv6) if result.stdout and not result.returncode)
     subnet, neighbors = find_networks(params["address"], [r for text in outputs for r in json.loads(text)])
-    firewall = json.loads(STATE.read_text()) if STATE.exists() else {}
-    return {"changed": False, "subnet": subnet, "neighbors": neighbors, "firewall": firewall}
+    return {
+        "changed": False,
+        "address": params["address"],
+        "subnet": subnet,
+        "neighbors": neighbors,
+        "aliases": find_aliases(params["address"], neighbors, json.loads(interfaces.stdout or "[]")),
+        "nodes": json.loads(NODES.read_text()) if NODES.exists() else {},
+        "firewall": json.loads(STATE.read_text()) if STATE.exists() else {},
+    }
 
 
 if __name__ == "__main__":

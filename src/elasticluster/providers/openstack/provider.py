@@ -232,6 +232,9 @@ class OpenStackCloudProvider(BatchCloudProvider):
             "gpus": count_gpus(extra_specs),
         }
 
+    def has_cloud_firewall(self, spec: NodeSpec) -> bool:
+        return self._catalog.supports_security_groups(spec)
+
     def check_capture(self, spec: NodeSpec) -> None:
         image = self._catalog.image(spec)
         if any(get_boot_volume_size(spec, flavor, image) for flavor in self._catalog.flavors(spec)):

@@ -170,6 +170,8 @@ def test_network_without_port_security_is_detected_in_preflight(isolated_site: S
     provider.preflight(site.cluster, [site.request], events.append)
     (warning,) = events
     assert isinstance(warning, Warned)
+    assert not provider.has_cloud_firewall(site.request.spec)
+    assert provider.has_cloud_firewall(isolated_site.of(1, extra={"network_ids": ["private"]}).request.spec)
     provider.prepare(site.cluster, site.key)
     provider.create_instances(site.request)
     site.wait(provider, InstanceState.RUNNING)

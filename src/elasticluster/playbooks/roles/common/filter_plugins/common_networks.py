@@ -43,6 +43,14 @@ def select_subnets(reports: Iterable[Mapping[str, Any]], addresses: Iterable[str
     return sorted({*map(str, subnets), *others})
 
 
+def select_nodes(reports: Iterable[Mapping[str, Any]], addresses: Iterable[str]) -> dict[str, list[str]]:
+    """Map each node's address to its other addresses. For nodes outside this run, use the saved ones."""
+    reports = [*reports]
+    saved = {address: aliases for report in reports for address, aliases in report["nodes"].items()}
+    known = saved | {report["address"]: report["aliases"] for report in reports}
+    return {address: known.get(address, []) for address in sorted({*addresses})}
+
+
 def has_new_subnet(reports: Iterable[Mapping[str, Any]], subnets: Iterable[str]) -> bool:
     """Return whether any node in `reports` has firewall rules that omit one of `subnets`."""
     wanted = set(subnets)
@@ -58,5 +66,6 @@ class FilterModule:
             "common_address": get_address,
             "common_select_ports": select_ports,
             "common_select_subnets": select_subnets,
+            "common_select_nodes": select_nodes,
             "common_has_new_subnet": has_new_subnet,
         }

@@ -45,3 +45,4 @@
           name: firewall.sh
           args: ["{{ common_addresses }}"]
         changed_when: "'changed' in result.stdout_lines"
+        when: not common_is_exposed # see firewall.yml

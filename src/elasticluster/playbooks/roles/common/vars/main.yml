@@ -137,15 +137,18 @@ common_authorized_keys: >- # one line per key
   {{ dict(common_user_keys | zip(common_user_keys.values() | batch(1) | map("flatten") | map("join", common_newline))) }}
 common_newline: "\n"
 
+common_is_exposed: "{{ elasticluster.nodes[inventory_hostname].exposed | default(false) }}" # there is no cloud firewall
 # The unauthenticated ports of this node. A node without any still reports its subnet if other nodes need it.
+# Spending limits use port 288.
 common_ports: >-
   {{ (elasticluster.systems | common_select_ports(group_names))
      + (["53/tcp", "53/udp"] if common_has_resolver and common_is_resolver else [])
+     + (["288/tcp"] if common_is_exposed and elasticluster.nodes[inventory_hostname].existing_host is undefined else [])
      + (common_open_ports.kinds | default({})).values() | flatten }}
 common_systems_have_ports: "{{ elasticluster.systems | selectattr('unauthenticated_ports') | length > 0 or common_open_ports | length > 0 }}"
 # The cloud's firewall opens these ports on all kinds, so a node filters those of other kinds too.
 common_open_ports: "{{ elasticluster.open_ports | default({}) }}"
-common_needs_subnet: "{{ common_systems_have_ports or common_ports | length > 0 }}"
+common_needs_subnet: "{{ common_is_exposed or common_systems_have_ports or common_ports | length > 0 }}"
 
 # Privilege escalation for the bootstrap script, and the setting to report if it does not run as root.
 common_sudo: >-
