@@ -13,6 +13,7 @@ from docker import DockerClient
 from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.activity import query_last_active
 from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.dashboard import list_jobs
 from tests.support.e2e.demand import Demand
 from tests.support.e2e.images import mpi_image
 from tests.support.e2e.nodes import container
@@ -165,6 +166,8 @@ def test_status_reports_workers_and_queue(cluster: Any) -> None:
     assert re.search(r"^compute001 .* busy$", said, re.MULTILINE)
     assert re.search(r"^compute002 .* idle$", said, re.MULTILINE)
     assert re.search(r"^all.q +up +1 +0$", said, re.MULTILINE)
+    listed = list_jobs(cluster, "grid", "gridengine")["shown"]
+    assert (listed["user"], listed["running"], listed["nodes"]) == ("debian", True, "compute001")
     assert end(cluster, "shown") == "compute001"
 
 

@@ -13,6 +13,7 @@ from docker.types import IPAMConfig, IPAMPool
 from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.activity import query_last_active
 from tests.support.e2e.custom_playbook import wait_for
+from tests.support.e2e.dashboard import list_jobs
 from tests.support.e2e.demand import Demand
 from tests.support.e2e.nodes import container
 
@@ -156,8 +157,9 @@ def test_autoscaling_demand_includes_only_eligible_pending_jobs(pool: Any) -> No
 def test_status_reports_jobs_that_cannot_start(pool: Any) -> None:
     for line in ("request_gpus=1", "request_disk=900TB", "universe=parallel\nmachine_count=2"):
         submit(pool, "stuck", f"executable=/bin/true\n{line}\nqueue\n")
-    output = pool.ok("status", "htcondor")
+    output, listed = pool.ok("status", "htcondor"), list_jobs(pool, "htcondor", "htcondor")["true"]
     on(pool, "condor_rm debian")
+    assert (listed["user"], listed["running"]) == ("debian", False)
     assert re.findall(r"(request_\w+|parallel).*: 1", output) == ["request_disk", "request_gpus", "parallel"]
 
 

@@ -159,6 +159,19 @@ class TestDashboard:
         dashboard.wait_for_charts()
         dashboard.expect("figure:nth-child(n+5) b", "1", "2", "2", "2")  # jobs, then nodes
 
+    def test_dashboard_lists_jobs_with_their_owner_nodes_and_reason(
+        self, cluster: Any, dashboard: Dashboard
+    ) -> None:
+        job = cluster.ssh(f"sbatch --parsable --hold --job-name='{HTML}' --wrap true", "ipython").strip()
+        dashboard.expect("#jobs .title", "wrap", "wrap", HTML)
+        assert dashboard.read("#jobs .id")[-1] == job
+        assert dashboard.read("#jobs .owner") == ["debian"] * 3
+        assert dashboard.read("#jobs .state") == ["running", "waiting", "waiting"]
+        assert dashboard.read("#jobs .hosts") == ["compute001", "", ""]
+        assert dashboard.read("#jobs .reason") == ["", "Resources", "JobHeldUser"]
+        assert dashboard.read("#jobs img") == []
+        cluster.ssh(f"scancel {job}", "ipython")
+
     @pytest.mark.full
     def test_dashboard_links_show_charts_without_external_requests(self, dashboard: Dashboard) -> None:
         show_all, *links = dashboard.read("a")

@@ -48,6 +48,19 @@ def test_report_reflects_autoscaler_state_and_omits_secrets(autoscaler, monkeypa
     assert not any(text in json.dumps(reports) for text in (*secrets, "private command line"))
 
 
+def test_removed_worker_is_still_reported_as_leaving(autoscaler, monkeypatch):
+    reports = []
+    monkeypatch.setattr(_dashboard, "_send", lambda planned, node, report: reports.append(report))
+    monkeypatch.setattr(
+        _dashboard, "_find_transitions", lambda *_: {} if reports else {"compute009": "leaving"}
+    )
+    with autoscaler:
+        autoscaler.step()
+        wait_for(lambda: reports)
+    assert reports[-1]["activity"] == "stopped"
+    assert reports[-1]["transitions"] == {"compute009": "leaving"}
+
+
 def test_autoscaler_adds_workers_even_if_sending_the_dashboard_report_hangs_or_fails(autoscaler, monkeypatch):
     finished = threading.Event()
 

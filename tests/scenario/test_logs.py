@@ -47,7 +47,7 @@ def test_log_shows_failed_and_lost_workers_after_stop(world):
     world.run("autoscale a --once")
     world.ok("stop a --yes")
     log = world.ok("logs a")
-    assert "Add 2 compute nodes: no room" in log
+    assert "Add 2 compute nodes: no room for jobs 101" in log
     assert log.count("compute002 failed: setup: no such package") == 1
     assert log.count("compute001 was lost: its instance has stopped") == 1
     assert "stop finished" in log

@@ -33,6 +33,7 @@ FILE = "/var/lib/elasticluster-autoscaler.json"
 _REFRESH = 30  # seconds; the page takes a file that is three times as old to mean lost contact
 _REFRESH_DURING_CHANGE = 2
 _MAX_DUTY_CYCLE = 0.05  # loading a large record is slow
+_LINGER = 120  # seconds for which Prometheus may still list a worker that has been removed
 _EXIT_TIMEOUT = 5  # seconds
 # These limits keep the report small enough for a command line.
 _MAX_LINES, _MAX_LENGTH, _MAX_NODES = 8, 300, 200
@@ -66,6 +67,7 @@ class Publisher:
     def __init__(self) -> None:
         self._state: _State | None = None
         self._failure = self._reported = ""
+        self._leaving: dict[str, float] = {}  # when each worker was last seen leaving
         self._updated = threading.Event()
         self._thread: threading.Thread | None = None
 
@@ -109,7 +111,7 @@ class Publisher:
         while state := self._take_state():
             started = time.thread_time()
             try:
-                node, report = _prepare(state)
+                node, report = _prepare(state, self._leaving)
                 content = report | {"cost": None}  # which changes all the time
                 if node and (content != sent or time.monotonic() >= due):
                     _send(state.planned, node, report)
@@ -126,7 +128,7 @@ class Publisher:
             self._updated.wait(max(rest, (time.thread_time() - started) / _MAX_DUTY_CYCLE))
 
 
-def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
+def _prepare(state: _State, leaving: dict[str, float]) -> tuple[str, dict[str, Json]]:
     """Return the node that serves the dashboard, if there is one, and its report."""
     handle, context = state.handle, state.context
     node = next((page.node for page in context.setup.pages(handle.record) if page.name == PAGE), "")
@@ -136,11 +138,12 @@ def _prepare(state: _State) -> tuple[str, dict[str, Json]]:
     if record.uuid != handle.uuid:
         return "", {}
     secrets = find_secrets(record, handle.cloud_access)
+    transitions = _add_removed(_find_transitions(record, state), record, leaving)
     return node, {
         "activity": state.activity,
         "detail": _clean(state.detail, secrets),
         "kinds": [_describe_kind(record, kind) for kind in record.elastic],
-        "transitions": dict([*_find_transitions(record, state).items()][:_MAX_NODES]),
+        "transitions": dict([*transitions.items()][:_MAX_NODES]),
         "waiting": [_clean(line, secrets) for line in _explain_waits(state)[:_MAX_LINES]],
         "events": [
             {"time": event.time, "level": event.level, "message": _clean(event.message, secrets)}
@@ -186,12 +189,22 @@ def _find_transitions(record: ClusterRecord, state: _State) -> dict[str, str]:
     }
 
 
+def _add_removed(
+    transitions: dict[str, str], record: ClusterRecord, leaving: dict[str, float]
+) -> dict[str, str]:
+    """Keep reporting a removed worker as leaving, or the page would show it as unreachable."""
+    now, present = time.monotonic(), {node.name for node in record.nodes}
+    leaving.update({name: now for name, transition in transitions.items() if transition == "leaving"})
+    removed = [name for name, seen in leaving.items() if name not in present and now - seen < _LINGER]
+    return transitions | dict.fromkeys(removed, "leaving")
+
+
 def _explain_waits(state: _State) -> list[str]:
     plan = state.planned.plan
     launches = plan.add.items() if state.activity is Activity.CHANGING else ()
     return [
         *(
-            f"Jobs such as {growth.jobs[0]} are waiting for new {kind} nodes to launch"
+            f"New {kind} nodes are launching for job {growth.jobs[0]}"
             for kind, growth in launches
             if growth.jobs
         ),

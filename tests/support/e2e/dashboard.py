@@ -3,10 +3,16 @@
 from __future__ import annotations
 
 import json
+import runpy
+import shlex
 import time
 from collections.abc import Callable
+from typing import Any
 
 from tests.support.e2e.browser import Browser
+from tests.support.e2e.user import User
+
+from elasticluster.setup.systems import ROLES
 
 
 class Dashboard:
@@ -46,3 +52,11 @@ class Dashboard:
             f"const input = document.querySelector('#filter'); input.value = {json.dumps(text)};"
             "input.dispatchEvent(new Event('input'))"
         )
+
+
+def list_jobs(user: User, cluster: str, role: str) -> dict[str, dict[str, Any]]:
+    """Return the jobs that the dashboard would list, by name. The login node must be able to query them."""
+    filters = runpy.run_path(str(ROLES / "prometheus/filter_plugins/prometheus_command.py"))
+    system = {"name": role, "answers": "here", "status": str(ROLES / role / "files/status.py")}
+    command = filters["map_listings"]([system], "here", "")[role]
+    return {job["name"]: job for job in json.loads(user.ssh(f"sudo {shlex.join(command)}", cluster))["jobs"]}

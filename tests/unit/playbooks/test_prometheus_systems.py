@@ -90,17 +90,28 @@ def test_problem_is_reported_if_jobs_are_queued_and_no_autoscaler_is_running(
 
 
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
-def test_dashboard_shows_a_worker_being_removed_as_leaving_instead_of_unreachable():
+def test_dashboard_shows_neither_a_leaving_nor_a_removed_worker_as_unreachable():
     samples = [
-        {"metric": {"__name__": "up", "job": "nodes", "node": "n1"}, "value": [0, "0"]},
-        {"metric": {"__name__": "up", "job": "nodes", "node": "n2"}, "value": [0, "0"]},
+        *({"metric": {"__name__": "up", "job": "nodes", "node": f"n{n}"}, "value": [0, "0"]} for n in "123"),
         {
             "metric": {"__name__": "system_worker_transition", "worker": "n1", "state": "leaving"},
             "value": [0, "1"],
         },
     ]
+    reply = {"data": {"result": samples, "activeTargets": [{"labels": {"node": "n2"}}]}}
     script = (PLAYBOOKS / "roles/prometheus/files/dashboard/metrics.js").read_text()
-    script += f"globalThis.fetch = async () => Response.json({json.dumps({'data': {'result': samples}})});"
+    script += f"globalThis.fetch = async () => Response.json({json.dumps(reply)});"
     script += "console.log(JSON.stringify((await fetchSnapshot()).nodes));"
     nodes = json.loads(subprocess.check_output(["node", "--input-type=module"], input=script, text=True))
     assert [(node["status"], node["severity"]) for node in nodes] == [("leaving", 0), ("unreachable", 2)]
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+def test_dashboard_counts_a_drained_worker_as_out_of_service():
+    kind = {"name": "n", "ready": 2, "launching": 1}
+    scaling = {"current": True, "transitions": {"n3": "launching"}}
+    workers = [{"name": name, "usable": name in ("n1", "gpu1")} for name in ("n1", "n2", "n3", "gpu1")]
+    script = (PLAYBOOKS / "roles/prometheus/files/dashboard/metrics.js").read_text()
+    script += f"console.log(JSON.stringify(countWorkers(...{json.dumps([kind, scaling, [], workers])})));"
+    counts = json.loads(subprocess.check_output(["node", "--input-type=module"], input=script, text=True))
+    assert counts == {"ready": 1, "launching": 1, "withheld": 1}

@@ -400,7 +400,8 @@ class _KindPlanner:
             jobs = tuple(dict.fromkeys(packer.triggers.get(self.kind, ())))
             reasons = [f"the floor is {self._limits.floor}"] if self._below_floor else []
             reasons += [f"the cloud is reclaiming {format_names(self._reclaimed)}"] * bool(self._replacements)
-            reasons += [f"no room for queued jobs such as {format_names(jobs)}"] if jobs else []
+            noun = "job" if len(jobs) == 1 else "jobs"
+            reasons += [f"no room for {noun} {format_names(jobs)}"] if jobs else []
             plan.add[self.kind] = Growth(
                 count=len(names),
                 reason="; ".join(reasons),

@@ -4,7 +4,7 @@ groups:
   prometheus_server:
     nodes: 1
     footprint:
-      services: [prometheus.service]
+      services: [prometheus.service, prometheus-jobs.service]
       files:
         - /etc/default/prometheus
         - /etc/prometheus/prometheus.yml
@@ -12,6 +12,7 @@ groups:
         - /etc/prometheus/rules.yml
         - /etc/prometheus/consoles/nodes.html
         - /etc/prometheus/dashboard
+        - /etc/systemd/system/prometheus-jobs.service
       data: [/var/lib/prometheus/metrics2] # our retention time would delete an owner's history
   prometheus_node:
     pull: true

@@ -27,6 +27,21 @@
     mode: "0644"
   when: prometheus_is_new
 
+- name: Install the job list collector
+  elasticluster_files:
+    files:
+      - {path: /usr/local/lib/elasticluster/jobs.py, content: "{{ lookup('ansible.builtin.file', 'jobs.py') }}"}
+      - path: /usr/local/lib/elasticluster/jobs.json
+        content: "{{ elasticluster.systems | prometheus_listings(inventory_hostname, prometheus_this.image_user) | to_json }}"
+      - {path: /etc/systemd/system/prometheus-jobs.service, content: "{{ lookup('ansible.builtin.template', 'jobs.service.j2') }}"}
+  when: prometheus_is_new
+
+- name: Start the job list collector
+  elasticluster_service:
+    name: prometheus-jobs
+    files: [/usr/local/lib/elasticluster/jobs.py, /usr/local/lib/elasticluster/jobs.json, /etc/systemd/system/prometheus-jobs.service]
+  when: prometheus_is_new
+
 - name: Write the Prometheus configuration
   elasticluster_files:
     files:

@@ -3,6 +3,7 @@
 import { refreshCharts, showControls } from "./activity.js";
 import { find, setText, syncChildren } from "./dom.js";
 import { formatCount, formatDuration, formatTime, MISSING, pluralize } from "./format.js";
+import { showJobs } from "./jobs.js";
 import { fetchSnapshot } from "./metrics.js";
 import { showScaling } from "./scaling.js";
 import { showNodes, showQueues } from "./tables.js";
@@ -87,6 +88,7 @@ function show() {
   if (!snapshot) return;
   showSummary(snapshot);
   showScaling(snapshot);
+  showJobs(snapshot);
   showNodes(snapshot.nodes);
   showQueues(snapshot.queues);
   if (!disconnected) refreshCharts(snapshot.now);

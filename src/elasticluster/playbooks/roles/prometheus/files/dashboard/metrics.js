@@ -47,10 +47,11 @@ export async function fetchHistory(query, { start, end, step }) {
 
 /** Return the current state of the cluster. */
 export async function fetchSnapshot() {
-  const [{ name, kinds }, [lastScrape], samples] = await Promise.all([
+  const [{ name, kinds }, [lastScrape], samples, listings] = await Promise.all([
     fetchJson("/user/cluster.json"),
     callApi("query", { query: `max(timestamp(${UP})) or vector(0)` }),
     callApi("query", { query: '{__name__=~"up|node:.+|system_.+|cluster_deadline_seconds"}' }),
+    fetchJson("/user/jobs.json").catch(() => null),
   ]);
   const select = (metricName) =>
     samples
@@ -62,11 +63,42 @@ export async function fetchSnapshot() {
     scaling,
     now: lastScrape.value[0],
     scraped: Number(lastScrape.value[1]),
-    nodes: listNodes(select, scaling?.current ? scaling.transitions : {}),
+    nodes: await dropRemoved(listNodes(select, scaling?.current ? scaling.transitions : {})),
+    workers: listWorkers(select),
+    listings,
     queues: listQueues(select("system_jobs")),
     failedSystems: select("system_up").filter(({ value }) => !value).map(({ system }) => system),
     problems: select("system_problem").map(({ system, problem }) => `${system}: ${problem}`),
     deadline: select("cluster_deadline_seconds").sort((a, b) => a.value - b.value)[0],
+  };
+}
+
+/** Leave out the unreachable nodes that are no longer targets. Their last samples outlast them. */
+async function dropRemoved(nodes) {
+  const isDown = ({ severity }) => severity === 2;
+  if (!nodes.some(isDown)) return nodes;
+  const { activeTargets } = (await fetchJson("/api/v1/targets?state=active")).data;
+  const targets = new Set(activeTargets.map(({ labels }) => labels.node));
+  return nodes.filter((node) => !isDown(node) || targets.has(node.name));
+}
+
+/** Return the schedulers' workers, including those that Prometheus does not monitor. */
+function listWorkers(select) {
+  const unusable = new Set(select("system_worker_unusable").map(({ worker }) => worker));
+  const names = new Set(select("system_worker").map(({ worker }) => worker));
+  return [...names].map((name) => ({ name, usable: !unusable.has(name) }));
+}
+
+/** Return how many workers of an elastic kind are ready, launching, and out of service. */
+export function countWorkers(kind, { current, transitions = {} }, nodes, workers) {
+  const isMember = ({ name }) => name.startsWith(kind.name) && /^\d+$/.test(name.slice(kind.name.length));
+  // Without a current report, count the nodes that Prometheus reaches.
+  const setUp = current ? kind.ready : nodes.filter((node) => node.up && isMember(node)).length;
+  const members = workers.filter(isMember);
+  return {
+    ready: members.length ? Math.min(setUp, members.filter(({ usable }) => usable).length) : setUp,
+    launching: current ? kind.launching : 0,
+    withheld: members.filter(({ name, usable }) => !usable && !(current && transitions[name])).length,
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { append, find, setText, syncChildren } from "./dom.js";
 import { formatCount, formatTime } from "./format.js";
+import { countWorkers } from "./metrics.js";
 
 const LEVEL_COLORS = { warning: "amber", error: "red" };
 
@@ -35,16 +36,19 @@ function describeAutoscaler({ activity, detail, written }, cluster) {
   }
 }
 
-function showKinds({ kinds, current }, nodes) {
-  syncChildren(find("#kinds"), "li", kinds, ({ name }) => name, (item, { name, maximum, ...reported }) => {
-    // Without a current report, count the nodes that Prometheus reaches.
-    const isUp = (node) => node.up && node.name.startsWith(name) && /^\d+$/.test(node.name.slice(name.length));
-    const { ready, launching } = current ? reported : { ready: nodes.filter(isUp).length, launching: 0 };
+function showKinds(scaling, nodes, workers) {
+  syncChildren(find("#kinds"), "li", scaling.kinds, ({ name }) => name, (item, kind) => {
+    const { name, maximum } = kind;
+    const { ready, launching, withheld } = countWorkers(kind, scaling, nodes, workers);
     const [count, bar, detail] = getChildren(item, "strong", "i", "small");
     setText(count, `${formatCount(ready)} / ${formatCount(maximum)}`);
     bar.style.setProperty("--ready", `${(100 * ready) / maximum}%`);
     bar.style.setProperty("--planned", `${(100 * (ready + launching)) / maximum}%`);
-    const parts = [`${formatCount(ready)} ready`, launching && `${formatCount(launching)} launching`];
+    const parts = [
+      `${formatCount(ready)} ready`,
+      launching && `${formatCount(launching)} launching`,
+      withheld && `${formatCount(withheld)} out of service`,
+    ];
     setText(detail, `${name}: ${[...parts, `maximum ${formatCount(maximum)}`].filter(Boolean).join(", ")}`);
   });
 }
@@ -84,7 +88,7 @@ function showEvents({ events }) {
   });
 }
 
-export function showScaling({ name, scaling, nodes, queues }) {
+export function showScaling({ name, scaling, nodes, workers, queues }) {
   find("#scaling").hidden = !scaling;
   if (!scaling) return;
   const [state, color, detail = ""] = describeAutoscaler(scaling, name);
@@ -94,7 +98,7 @@ export function showScaling({ name, scaling, nodes, queues }) {
   banner.className = `banner ${color}`;
   banner.hidden = !detail;
   setText(banner, detail);
-  showKinds(scaling, nodes);
+  showKinds(scaling, nodes, workers);
   showCost(scaling);
   showWaiting(scaling, queues);
   showEvents(scaling);
