@@ -1,11 +1,18 @@
 """The accounts and limits that `init` writes unasked."""
 
+import re
+from dataclasses import replace
+
 import pytest
-from tests.simulation.memory_cloud import MemoryProvider
+from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.world import create_world
 
+from elasticluster.config.default import read_bundled
+from elasticluster.engine.interfaces.limits import PowerOffEffect
+from elasticluster.model import Failure, Layer, ProbeResult
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.discovery import Discovery
+from elasticluster.ssh.probe import ParamikoProber
 
 
 class BilledDiscovery(Discovery):
@@ -73,3 +80,62 @@ def test_no_teacher_is_added_if_one_is_named_or_no_hub_has_guests(world, options
     output, settings = init(world, options)
     assert "global_var_common_users" not in settings
     assert "handout" not in output
+
+
+@pytest.mark.parametrize("system", sorted({*read_bundled().template_names()} - {"classroom"}))
+def test_every_system_pauses_when_idle(world, system):
+    output, settings = init(world, f"--system {system}")
+    assert settings["pause_when_idle"] == "auto"
+    assert "config set lab pause_when_idle=never\n" in output
+
+
+def test_instances_of_a_failed_start_have_a_timer(world, monkeypatch):
+    scripts, create = [], MemoryService.make
+
+    def record(service, request, places):
+        scripts.append(request.spec.image_userdata)
+        return create(service, request, places)
+
+    def refuse(_, targets):
+        failure = Failure(layer=Layer.LOGIN, message="connection refused")
+        return {target.name: ProbeResult(failure=failure) for target in targets}
+
+    init(world, "--set start_timeout=1")
+    with monkeypatch.context() as patch:
+        patch.setattr(MemoryService, "make", record)
+        patch.setattr(ParamikoProber, "probe", refuse)
+        assert world.run("start lab").code
+    assert [bool(re.search(r"^\d+ idle", script, re.MULTILINE)) for script in scripts] == [True, True]
+
+
+@pytest.mark.parametrize("value", ["never", "2h"])
+def test_users_own_idle_limit_is_written_unchanged(world, value):
+    output, settings = init(world, f"--set pause_when_idle={value}")
+    assert (settings["pause_when_idle"], "To keep it on" in output) == (value, False)
+
+
+def test_free_cloud_gets_no_limit(world, monkeypatch):
+    monkeypatch.setattr(BilledCloud, "capabilities", replace(BilledCloud.capabilities, billed=False))
+    assert "pause_when_idle" not in init(world)[1]
+
+
+@pytest.mark.parametrize(
+    ("options", "effect", "reason"),
+    [
+        ("--set security_group=mine", PowerOffEffect(), "port 288"),
+        ("", PowerOffEffect(resumable=False), "cannot resume"),
+        ("", PowerOffEffect(loss="local SSDs are erased"), "local SSDs"),
+    ],
+)
+def test_init_says_why_a_cluster_cannot_pause(world, monkeypatch, options, effect, reason):
+    monkeypatch.setattr(BilledCloud, "describe_power_off", lambda *_: effect)
+    output, settings = init(world, options)
+    assert ("pause_when_idle" in settings, reason in output, "is billed" in output) == (False, True, True)
+
+
+@pytest.mark.parametrize(
+    ("options", "cost"), [("--set hourly_cost=0.1", "73.00 per month"), ("", "is billed")]
+)
+def test_class_stays_on_and_init_says_what_that_costs(world, options, cost):
+    output, settings = init(world, f"--system classroom {options}")
+    assert (settings["pause_when_idle"], cost in output) == ("never", True)

@@ -13,7 +13,7 @@ from functools import partial
 
 from tests.simulation import nodes as simulated_nodes
 from tests.simulation.bill import Bill
-from tests.simulation.data import ACCIDENT, DEFAULT_LIMIT, JOB, SCRATCH, UPLOAD, USER_LIMIT, Data
+from tests.simulation.data import ACCIDENT, DEFAULT_LIMIT, JOB, SCRATCH, TEMPORARY, UPLOAD, USER_LIMIT, Data
 from tests.simulation.faults import Faults
 from tests.simulation.frontends import Frontends, ManagedProvider, _Channel
 from tests.simulation.memory_cloud import MemoryProvider, MemoryService, is_builder
@@ -64,7 +64,7 @@ class Site:
         reports_stops: whether the cloud reports when an instance stopped, as Google does.
         keeps_consoles: whether it keeps the console output of stopped instances.
         bucket_refuses: whether uploads fail.
-        idle_limits: the templates in which the user has set `pause_when_idle`.
+        idle_limits: the templates in which the user has set `pause_when_idle` to a duration.
         budgets: every budget that the user has set, by template.
         abandoned_jobs: IDs of the dead instances on which the scheduler still lists a job.
         sold_out: the flavors on which no stopped instance can start.
@@ -269,10 +269,21 @@ class Site:
             )
             if coordinator:
                 timer.follow(coordinator)
-            is_busy = bool(self.nodes.jobs.intersection(peers if coordinator else [key]))
+            heard = peers if coordinator else [key]
+            is_busy = any(peer in self.nodes.jobs or self._finds_files(peer) for peer in heard)
             due, reason = timer.find_power_off(coordinator, is_busy=is_busy)
             if due < math.inf:
                 yield due, reason, key
+
+    def _finds_files(self, key):
+        """Return whether a node's monitor has been told to search a place that holds data."""
+        places = self.timers[key].monitor.get("volatile") or {"directories": [], "scratch": []}
+        searched = {
+            TEMPORARY: "/tmp" in places["directories"],  # noqa: S108
+            SCRATCH: "/scratch" in places["scratch"],
+            UPLOAD: "/" in places["directories"],
+        }
+        return any(self.data.find(kind, key) for kind in searched if searched[kind])
 
     def _list_peers(self, key):
         uuid, machines = self.cloud.machines[key].tags.uuid, self.cloud.machines.values()

@@ -19,6 +19,7 @@ from elasticluster.packages import offered
 from elasticluster.providers.bundled import CLOUDS, VENDORS
 
 if TYPE_CHECKING:
+    from elasticluster.conf import Creator
     from elasticluster.config.problems import Problem
     from elasticluster.providers.common.discovery import Discovery
     from elasticluster.providers.common.errors import MissingSettingError
@@ -128,6 +129,7 @@ class Init(Command):
         if self._teacher:
             handout = self.line("handout", self._template, self._teacher)
             print(f"Your JupyterHub account is `{self._teacher}`. To get its password later: {handout}")
+        self._explain_idle_limit()
         is_free = get_capabilities(ComponentRef(type=provider)).billed is False
         cost = "" if is_free else ", which incurs charges"
         print(f"To change a setting: {self.line('config', 'set', self._template, 'KEY=VALUE')}")
@@ -135,6 +137,16 @@ class Init(Command):
         print(f"For example, to install a package: {example}")
         print(f"To start the cluster{cost}: {self.line('start', self._template)}")
         return 0
+
+    def _explain_idle_limit(self) -> None:
+        from elasticluster.cli.limits import format_monthly_cost
+
+        if self._idle.value == "auto":
+            command = self.line("config", "set", self._template, "pause_when_idle=never")
+            print(f"{self._idle.explanation}\nTo keep it on: {command}")
+        elif self._idle.explanation:
+            cost = format_monthly_cost(self._forecast) if self._forecast else ""
+            print(f"{self._idle.explanation} {cost or 'It is billed until you pause or stop it.'}")
 
     @property
     def _template(self) -> str:
@@ -210,27 +222,31 @@ class Init(Command):
         """
         import tempfile
 
-        from elasticluster.conf import make_creator
         from elasticluster.config.generate import TemplateGenerator, format_template
+        from elasticluster.config.idle_default import choose_idle_default
 
         generator = TemplateGenerator(provider, discovery, self.params.system, self.params.max_workers or 0)
-        text = format_template(self._template, generator.generate(self._template))
+        sections = generator.generate(self._template)
+        text = format_template(self._template, sections)
         self._teacher = generator.teacher
         with (
             tempfile.TemporaryDirectory(prefix="elasticluster-") as directory,
             _replace_in_warnings(directory, str(self._path.parent)),
         ):
             draft = Path(directory, self._path.name)
-            draft.write_text(text, encoding="utf-8")
-            existing = [self._config] if self._list_config_files() else []
-            creator = make_creator([*existing, draft], self.params.storage)
+            creator = self._read_draft(draft, text)
             try:
+                self._idle = choose_idle_default(creator.configuration.template(self._template))
+                if self._idle.value:
+                    sections[f"cluster/{self._template}"]["pause_when_idle"] = self._idle.value
+                    text = format_template(self._template, sections)
+                    creator = self._read_draft(draft, text)
                 self._reject_ignored_keys(creator.configuration.warnings(self._template))
                 cluster = creator.create_cluster(self._template)
                 creator.check(cluster)
                 self._guests = creator.configuration.preview_guests(self._template)
                 with self.show_progress() as cluster.listener:
-                    cluster.dry_run()
+                    self._forecast = cluster.dry_run().forecast
             except ElastiClusterError as error:
                 error.message = re.sub(rf"{re.escape(str(draft))}(:\d+)?", "new template", error.message)
                 advice = "No template was written. To change a setting, add `--set KEY=VALUE`."
@@ -243,6 +259,13 @@ class Init(Command):
                 error.hint = f"{error.hint}\n{advice}".strip()
                 raise
         return text
+
+    def _read_draft(self, draft: Path, text: str) -> Creator:
+        from elasticluster.conf import make_creator
+
+        draft.write_text(text, encoding="utf-8")
+        existing = [self._config] if self._list_config_files() else []
+        return make_creator([*existing, draft], self.params.storage)
 
     def _reject_ignored_keys(self, warnings: Iterable[Problem]) -> None:
         """Raise ConfigurationError if a ``--set`` option would have no effect."""

@@ -22,6 +22,7 @@ PAUSE_REASONS = {
     "probably idle": "it was idle, reached another limit, or was shut down outside ElastiCluster",
 }
 _EXIT_NODES_MISSED = 3
+_HOURS_PER_MONTH = 730
 
 
 class Extend(Command):
@@ -61,6 +62,18 @@ def format_forecast(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
 
     forecast = forecast_cost(cluster, time.time())
     return [*(_format_rates(cluster, forecast) if forecast else ()), *format_limits(cluster, idle=idle)]
+
+
+def format_monthly_cost(cluster: ClusterRecord) -> str:
+    """Return a sentence about the cost of leaving a cluster on, or an empty string if that is unknown."""
+    from elasticluster.cluster._costs import forecast_cost
+
+    forecast = forecast_cost(cluster, time.time())
+    if not (forecast and forecast.cost.hourly):
+        return ""
+    amount = format_amount(forecast.cost.hourly * _HOURS_PER_MONTH, forecast.cost.currency)
+    extras = "disks and the workers that the autoscaler adds" if cluster.elastic else "disks"
+    return f"Leaving it on costs about {amount} per month, plus its {extras}."
 
 
 def _format_rates(cluster: ClusterRecord, forecast: Forecast) -> list[str]:
@@ -110,7 +123,8 @@ def format_limits(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
         gap = f"; up to {format_amount(uncharged)} of spending is not counted" if uncharged else ""
         lines.append(f"Budget:           {format_amount(limits.budget)}{lasts}{gap}")
     if idle and limits.pause_when_idle:
-        lines.append(f"Pause when idle:  after {format_duration(limits.pause_when_idle)}")
+        exception = ", unless that would erase files" if limits.default_idle else ""
+        lines.append(f"Pause when idle:  after {format_duration(limits.pause_when_idle)}{exception}")
     return lines
 
 

@@ -133,10 +133,10 @@ def report_unknown(
     if _report_unsupported(entry, report):
         return
     if section_type := SECTION_BY_KEY.get(entry.key):
-        report.warnings.append(entry.ignored(f"this key belongs in [{section_type}/NAME]"))
+        report.warnings.append(entry.unread(f"this key belongs in [{section_type}/NAME]"))
         return
     if groups is not None and (advice := _advise_on_variable(entry, groups)):
-        report.warnings.append(entry.ignored(advice))
+        report.warnings.append(entry.unread(advice))
         return
     variable = nearest_variable(entry.key)
     guesses = [*guesses]
@@ -148,7 +148,7 @@ def report_unknown(
         advice = advise_on_kind(entry.key, entry.section, groups or ())
         advice = advice or advise_on_synonym(entry.key, guesses, entry.section.partition("/")[0])
         guess = f"; {advice}" if advice else guess if entry.key in suggestion else ""
-        report.warnings.append(entry.ignored(f"unknown key{guess}"))
+        report.warnings.append(entry.unread(f"unknown key{guess}"))
 
 
 def _report_unsupported(entry: Entry, report: Report) -> bool:

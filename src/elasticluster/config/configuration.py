@@ -6,7 +6,7 @@ The code that validates templates is imported on first use, because many command
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
@@ -214,9 +214,10 @@ class Configuration:
         if template is None:
             overrides = (problem for name in self.cloud_names() for problem in self._check_environment(name))
             return sort_problems([*self._report.warnings, *overrides])
-        warnings = self._resolve(template)[1].warnings
+        report = self._resolve(template)[1]
+        general = _omit_reported(self._general_warnings, report.problems)
         cloud = self._clusters[template].text("cloud")
-        return sort_problems([*warnings, *self._general_warnings, *self._check_environment(cloud)])
+        return sort_problems([*report.warnings, *general, *self._check_environment(cloud)])
 
     @cached_property
     def unmatched(self) -> tuple[Problem, ...]:
@@ -251,7 +252,8 @@ class Configuration:
             combined.problems.extend(report.problems)
             combined.warnings.extend(report.warnings)
         combined.warnings.extend([*self._check_defaults(), *self.skipped_files])
-        return Report(sort_problems(combined.problems), sort_problems(combined.warnings))
+        warnings = _omit_reported(combined.warnings, combined.problems)
+        return Report(sort_problems(combined.problems), sort_problems(warnings))
 
     @property
     def _clusters(self) -> Mapping[str, Section]:
@@ -260,10 +262,17 @@ class Configuration:
     def _resolve(self, name: str) -> tuple[Template, Report]:
         if name not in self._clusters:
             raise self._not_found_error(name)
+        from elasticluster.config.protection import find_lost_protection, find_unread_protection
+
         template, report = self._resolve_alone(name)
         warnings = [item for item in report.warnings if item.code != "unused" or not self._is_used(item)]
         warnings += [warning for templates, warning in self._misplaced if name in templates]
-        return template, Report([*self.general_problems, *report.problems], warnings).sorted()
+        lost = [
+            *find_lost_protection([*warnings, *self._general_warnings], self.document),
+            *find_unread_protection(self.unmatched, self.document, name),
+        ]
+        problems = [*self.general_problems, *report.problems, *lost]
+        return template, Report(problems, _omit_reported(warnings, lost)).sorted()
 
     @cached_property
     def _misplaced(self) -> list[tuple[list[str], Problem]]:
@@ -412,3 +421,9 @@ class Configuration:
     @cached_property
     def _used_setups(self) -> frozenset[str]:
         return frozenset(cluster.text("setup") for cluster in self._clusters.values())
+
+
+def _omit_reported(warnings: Iterable[Problem], errors: Iterable[Problem]) -> list[Problem]:
+    """Return the warnings, except those about unread keys that have been reported as errors."""
+    lines = {error.at for error in errors if error.code == "unread"}
+    return [warning for warning in warnings if warning.code != "unread" or warning.at not in lines]

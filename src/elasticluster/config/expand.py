@@ -31,7 +31,7 @@ from pathlib import Path
 from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
 from elasticluster._util.parsing import parse_bool
 from elasticluster.config.legacy_keys import INVERTED, RENAMED, RENAMED_SUFFIX
-from elasticluster.config.lint import lint_value
+from elasticluster.config.lint import find_indented_keys, lint_value
 from elasticluster.config.problems import Problem, did_you_mean
 from elasticluster.config.reader import DEFAULT, Document, Entry, Section
 from elasticluster.config.tables import is_opt_in
@@ -139,7 +139,7 @@ def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> tu
     for entry in map(known.__getitem__, applicable):
         if entry.section == DEFAULT and kind in _OPT_IN and _OPT_IN[kind](entry.key):
             message = f"not inherited from [{DEFAULT}]; to apply it, set it in [{kind}/NAME]"
-            section.warnings.append(entry.problem(message))
+            section.warnings.append(replace(entry.problem(message), code="unread"))
             continue
         section.named.update(_NAME_RE.findall(entry.text))
         expanded = entry
@@ -156,6 +156,11 @@ def _expand(raw: Section, defaults: Mapping[str, Entry], *, literal: bool) -> tu
 def _lint(entry: Entry, section: Section) -> Entry:
     text, warnings = lint_value(entry.key, entry.text)
     section.warnings.extend(map(entry.problem, warnings))
+    for name in find_indented_keys(entry.key, text):
+        message = (
+            f"the indented line for {name} is part of this value: remove its indentation to set that key"
+        )
+        section.warnings.append(replace(entry.problem(message), code="unread", meant=name))
     return entry if text == entry.text else replace(entry, text=text)
 
 

@@ -67,6 +67,7 @@ _KEY_COMMENTS = {
     "frontend_nodes": "The number of nodes of each kind.",
     "compute_nodes_max": "The autoscaler adds workers for queued jobs, up to this number.",
     "bake_workers": "Workers boot from an image that `start` builds and `stop` deletes.",
+    "pause_when_idle": "auto, never, or the idle time after which the nodes power off, such as 2h.",
     "hosts": "Nodes take these hosts in order.",
     f"frontend_var_{TEACHERS}": "They can start and stop the students' servers.",
     f"frontend_var_{VISITS}": "If yes, they can open them too, and give a student's page their rights.",

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 
 from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
 from elasticluster.config.tables import SECTION_BY_KEY
@@ -25,10 +24,8 @@ def lint_value(key: str, text: str) -> tuple[str, list[str]]:
     """
     if text == '""':  # Python 2 syntax for an empty value
         return "", []
-    if key in _SHELL_KEYS:
+    if key in _SHELL_KEYS or "\n" in text:
         return text, []
-    if "\n" in text:
-        return text, [*_find_indented_keys(text)]
     warnings = []
     if (match := _COMMENT_RE.search(text)) and not _in_quotes(text):
         before = text[: match.start()].rstrip()
@@ -46,9 +43,9 @@ def lint_value(key: str, text: str) -> tuple[str, list[str]]:
     return text, warnings
 
 
-def _find_indented_keys(text: str) -> Iterator[str]:
-    for name in _INDENTED_KEY_RE.findall(text):
-        yield f"the indented line for {name} is part of this value: remove its indentation to set that key"
+def find_indented_keys(key: str, text: str) -> list[str]:
+    """Return the keys whose lines have become part of a value, because they are indented."""
+    return [] if key in _SHELL_KEYS else _INDENTED_KEY_RE.findall(text)
 
 
 def _in_quotes(text: str) -> bool:

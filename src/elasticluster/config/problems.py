@@ -37,16 +37,21 @@ class Problem:
 
     Attributes:
         code: identifies the problems that callers treat specially. An ``unused`` warning is about one
-            template, and is dropped if another template uses the same line.
+            template, and is dropped if another template uses the same line. An ``unread`` one is about
+            a key that is unknown or in the wrong place.
         ignored_because: why a key is not read at all. A command that sets such a key fails.
+        meant: the ``unread`` key, if it is not `key`.
     """
 
     at: Position
     message: str
     section: str = ""
     key: str = ""
-    code: Literal["", "misspelled-section", "unused", "unsupported"] = field(default="", compare=False)
+    code: Literal["", "misspelled-section", "unread", "unused", "unsupported"] = field(
+        default="", compare=False
+    )
     ignored_because: str = field(default="", compare=False)
+    meant: str = field(default="", compare=False)
 
     def __str__(self) -> str:
         section = f" [{truncate(self.section)}]" if self.section else ""

@@ -88,6 +88,10 @@ class Entry:
         """Return a warning that this key is not read at all."""
         return replace(self.problem(f"ignored: {reason}"), ignored_because=reason)
 
+    def unread(self, reason: str) -> Problem:
+        """Return a warning that this key is ignored, because it is unknown or in the wrong section."""
+        return replace(self.ignored(reason), code="unread")
+
     def conflict(self, other: Entry, *, opposite: bool = False) -> Problem:
         """Return a :class:`Problem` reporting that this key conflicts with its alias or inverse, `other`."""
         relation = "inverse" if opposite else "alias"

@@ -19,8 +19,11 @@ _SYNONYMS = {
     "zone": ("availability_zone",),
     "ssh_user user username": ("image_user",),
     "key_file ssh_key": ("user_key_private",),
-    "ttl": ("lifetime",),
-    "idle_timeout": ("pause_when_idle",),
+    "ttl time_limit max_runtime expires": ("lifetime",),
+    "idle_timeout idle_time auto_stop auto_pause stop_when_idle": ("pause_when_idle",),
+    "max_cost cost_limit spending_limit": ("budget",),
+    "backup_bucket": ("backup",),
+    "allowed_ips": ("ssh_from",),
 }
 """Our keys for each group of other names. A provider has at most one of them."""
 
@@ -30,6 +33,11 @@ _WITHOUT_KEY = {
 }
 _SIZES = ("cores", "cpus", "memory", "ram", "vcpus")
 _KIND_SUFFIXES = ("groups", "nodes", "nodes_min", "nodes_max")
+
+
+def get_synonyms(name: str) -> tuple[str, ...]:
+    """Return our keys for what other tools call `name`."""
+    return next((keys for names, keys in _SYNONYMS.items() if name in names.split()), ())
 
 
 def advise_on_kind(name: str, section: str, kinds: Collection[str]) -> str:
@@ -51,7 +59,7 @@ def advise_on_synonym(name: str, known: Collection[str], section_type: str) -> s
         return "`flavor` in [cluster/NAME] sets the CPUs and memory"
     if name == "region":
         return "in [cloud/NAME], set ec2_region on AWS, region_name on OpenStack or zone on Google"
-    for key in next((keys for names, keys in _SYNONYMS.items() if name in names.split()), ()):
+    for key in get_synonyms(name):
         if key in known or (section_type == "cluster" and key.startswith(("compute_", "global_"))):
             return f"did you mean '{key}'?"
         if key in SECTION_BY_KEY:

@@ -127,7 +127,14 @@ NODE_KEYS = (
 
 LIMIT_KEYS = (
     Key("lifetime", "duration", minimum=60, help="time after which the nodes power off"),
-    Key("pause_when_idle", "duration", minimum=60, help="idle time after which the nodes power off"),
+    Key(
+        "pause_when_idle",
+        "duration",
+        minimum=60,
+        words=("auto", "never"),
+        help="idle time after which the nodes power off. `auto` is 30 minutes, but waits while a pause would "
+        "erase a user's files. `never` also turns off the limit that `run` sets",
+    ),
     Key(
         "budget",
         "float",

@@ -26,6 +26,9 @@ from elasticluster.model import (
 )
 from elasticluster.naming import NodeNamingPolicy, new_uuid
 
+AUTO_IDLE_SECONDS = 1800
+"""The default idle limit, which `run` and ``pause_when_idle=auto`` set."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KindTemplate:
@@ -143,6 +146,15 @@ class Template:
         }
         return override_floors(self.elastic, floors)
 
+    def merge_limits(self, record: ClusterRecord) -> Limits:
+        """Return the template's limits, and the idle limit that `run` has set unless they replace it."""
+        stored, wanted = record.limits, self.limits
+        is_set_by_run = stored.default_idle and not stored.idle_mode
+        is_kept = is_set_by_run or any(run.owns_cluster for run in record.runs)
+        if wanted.pause_when_idle or wanted.idle_mode or not is_kept:
+            return wanted
+        return replace(wanted, pause_when_idle=stored.pause_when_idle, default_idle=stored.default_idle)
+
     def merge_autoscaler(self, record: ClusterRecord) -> ManagedAutoscaler | None:
         """Return the template's autoscaler settings, with the state of an existing cluster's service."""
         stored, wanted = record.autoscaler, self.autoscaler
@@ -151,6 +163,22 @@ class Template:
         if wanted is None:  # the service and its identity must still be removed
             return replace(stored, enabled=False)
         return replace(stored, enabled=True, given_identity=wanted.given_identity, consent=wanted.consent)
+
+
+def build_limits(values: Mapping[str, Json], hourly_costs: Mapping[str, float]) -> Limits:
+    """Return the limits for the values of a template's keys."""
+    idle = values.get("pause_when_idle")
+    limits = Limits(lifetime=values.get("lifetime"), budget=values.get("budget"), hourly_costs=hourly_costs)
+    if idle in ("auto", "never"):
+        return with_default_idle(replace(limits, idle_mode=idle))
+    return replace(limits, pause_when_idle=idle)
+
+
+def with_default_idle(limits: Limits) -> Limits:
+    """Add the default idle limit, unless the user has chosen a duration or ``never``."""
+    if limits.pause_when_idle or limits.idle_mode == "never":
+        return limits
+    return replace(limits, pause_when_idle=AUTO_IDLE_SECONDS, default_idle=True)
 
 
 def override_floors(elastic: Mapping[str, ElasticKind], counts: Mapping[str, int]) -> dict[str, ElasticKind]:

@@ -9,6 +9,7 @@ import contextlib
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, TypeAlias
 
 from elasticluster._settings.keys import Key
@@ -126,7 +127,8 @@ def unused_defaults(document: Document) -> Iterator[Problem]:
     for key, entry in document.sections[DEFAULT].entries.items():
         if not (key in known or key in used or is_variable(key) or _DYNAMIC_KEY_RE.fullmatch(key)):
             guess = did_you_mean(key, sorted(known))
-            yield entry.problem(f"unknown key, and never referenced as %({key})s{guess}")
+            warning = entry.problem(f"unknown key, and never referenced as %({key})s{guess}")
+            yield replace(warning, code="unread")
 
 
 def _collect_known_keys(document: Document) -> set[str]:

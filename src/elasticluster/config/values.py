@@ -30,9 +30,9 @@ def convert(key: Key, entry: Entry) -> Any:
         check_choice(text, key.choices)
     if key.type in _PATH_CONVERTERS:
         return _PATH_CONVERTERS[key.type](text, Path(entry.at.path).parent)
-    if key.type == "duration":
-        return parse_duration(text, key.minimum or 0)
     try:
+        if key.type == "duration":
+            return parse_duration(text, key.minimum or 0)
         value = _CONVERTERS[key.type](text)
     except ValueError as exc:
         if not key.words:

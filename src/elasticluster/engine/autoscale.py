@@ -203,7 +203,7 @@ class _Executor:
             hint = format_kept_hint(operation.cluster, new, retried=True)
             message = f"Could not remove some nodes from cluster '{self._name}':{lines}"
             self.errors.append(ClusterError(message, hint=hint))
-        # A run's watcher suspends the limit for its own jobs, so temporary files alone must not.
+        # The nodes' monitors search for the files of a run's own jobs.
         provider, patterns = self._context.provider, list_run_patterns(operation.cluster)
         certain = [name for name in kept if kept[name].uploads or {*kept[name].paths} - {*patterns}]
         endangered = (

@@ -15,7 +15,7 @@ from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # 
 from elasticluster.engine.interfaces.holds import HeldJob
 from elasticluster.engine.interfaces.systems import BATCH, UP, SystemStatus, Worker
 from elasticluster.engine.launch.connect import instance_state_failure, missing_instance_failure
-from elasticluster.engine.limits.activity import Activity, read_activity
+from elasticluster.engine.limits.activity import Activity, describe_postponed_pause, read_activity
 from elasticluster.engine.limits.checks import find_price_problems
 from elasticluster.engine.limits.observe import find_limit_problems
 from elasticluster.engine.operation import Context, with_address
@@ -216,6 +216,8 @@ def read_status(
         scaling = read_scaling_health(cluster if stale else stored, context, stored_state, managed=managed)
     if managed and scaling and (scaling.plan.launching or scaling.plan.leaving):
         stored_state = stored_state if stored_state.in_progress else ClusterState.RESIZING
+    has_monitor = coordinator and not coordinator.failure
+    postponed = describe_postponed_pause(current, context) if has_monitor else ""
     changing, unknown = scaling.in_transition if scaling else frozenset(), inventory.unknown
     statuses = (
         _build_node_status(
@@ -242,7 +244,8 @@ def read_status(
         cost=estimate_cost(cluster, context.wall_time()),
         operation=stored_state if stored_state.in_progress else None,
         scaling=scaling,
-        activity=read_activity(current, context) if coordinator and not coordinator.failure else None,
+        activity=read_activity(current, context) if has_monitor else None,
+        warnings=(postponed,) if postponed else (),
         service=service,
         stale=stale,
         other_instances=(*inventory.others, *inventory.builders),

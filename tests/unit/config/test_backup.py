@@ -33,7 +33,7 @@ def test_backup_keys_are_stored_and_the_secret_is_not_exported(files):
 
 
 def test_backup_is_not_inherited_from_the_default_section(files):
-    assert files.read(f"[DEFAULT]\n{KEYS}{files.good}").template("slurm").backup is None
+    assert "[DEFAULT] backup: not inherited" in files.problems(f"[DEFAULT]\n{KEYS}{files.good}")[0]
 
 
 @pytest.mark.parametrize(

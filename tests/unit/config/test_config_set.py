@@ -179,7 +179,7 @@ def test_new_list_item_keeps_references_and_comments(home, monkeypatch):
         ("set b flavour=x", 78, "'flavor'"),
         ("set b disk=100", 2, "`disk` would have no effect"),
         ("set b common_packages=git", 2, "global_var_common_packages"),
-        ("set b compute.lifetime=1h", 2, "[cluster/b]"),
+        ("set b compute.lifetime=1h", 78, "[cluster/b]"),
         ("set b comptue.flavor=x", 2, "'compute'"),
         ("set b comptue_groups+=conda", 2, "'compute'"),
         ("set b gpu_groups=slurm_worker", 2, "gpu_nodes"),

@@ -40,11 +40,11 @@ def test_limit_keys_are_stored_but_not_passed_to_the_provider(files, provider):
     )
 
 
-def test_limit_keys_in_default_section_are_ignored_with_a_warning(files):
-    configuration = files.read(f"[DEFAULT]\n{KEYS}{files.good}")
+def test_scaling_keys_in_default_section_are_ignored_with_a_warning(files):
+    configuration = files.read(f"[DEFAULT]\ncompute_nodes_max=5\nscale_down_after=2m\n{files.good}")
     template = configuration.template("slurm")
     assert (template.limits, template.elastic) == (Limits(), {})
-    keys = [line.partition("=")[0] for line in KEYS.split()]
+    keys = ["compute_nodes_max", "scale_down_after"]
     assert [warning.key for warning in template.warnings] == keys
     assert [warning.key for warning in configuration.warnings()] == keys
 
@@ -80,7 +80,7 @@ def test_misspelled_key_is_an_error(files, line):
     [
         "compute_nodes_min=1\ncompute_nodes_max=3",
         "scale_down_after=1m",
-        "[cluster/slurm/compute]\nlifetime=1h",
+        "[cluster/slurm/compute]\nbake_workers=yes",
     ],
 )
 def test_ineffective_limit_setting_gives_one_warning(files, lines):

@@ -60,10 +60,8 @@ def test_open_ports_from_replaces_ssh_from_but_is_not_inherited(files):
         "slurm"
     )
     assert template.open_ports.sources == ("0.0.0.0/0", "10.0.0.0/8")
-    template = files.read(f"[DEFAULT]\nopen_ports_from=0.0.0.0/0\n{build('open_ports=443')}").template(
-        "slurm"
-    )
-    assert template.open_ports.sources == ("192.0.2.0/24", "2001:db8::/48")
+    (problem,) = files.problems(f"[DEFAULT]\nopen_ports_from=0.0.0.0/0\n{build('open_ports=443')}")
+    assert "not inherited" in problem
 
 
 def test_docker_publishes_on_loopback_unless_given_an_address(files):

@@ -55,10 +55,8 @@ def warn(files, text, **drop_ins):
             "global_var_slurm_partitions",
             "'MaxTime'",
         ),
-        ("global_var_common_packages=jq\n budget=20", "global_var_common_packages", "line for budget"),
         ("global_var_common_packages=jq\n flavor=large", "global_var_common_packages", "line for flavor"),
-        ("global_var_common_packages=jq\n ssh_from=::1", "global_var_common_packages", "line for ssh_from"),
-        ("global_var_slurm_munge_key=abc\n lifetime=1h", "global_var_slurm_munge_key", "line for lifetime"),
+        ("global_var_slurm_munge_key=abc\n ssh_to=compute", "global_var_slurm_munge_key", "line for ssh_to"),
         ("global_var_common_users={ada: 2001, ada: 2002}", "global_var_common_users", "'ada'"),
         (
             f"global_var_cuda_packages=a\nglobal_var_cuda_driver_branch=1\n{SETUP}compute_groups=cuda",

@@ -28,9 +28,9 @@ class Node:
         defaults = {"cluster": "uuid", "idle": 60, "coordinator": None, "port": 0}
         self.monitor = Monitor(defaults | config, 0, directory, directory)
 
-    def sample(self, now, activity=""):
+    def sample(self, now, activity="", files=""):
         """Return whether the node is due to power off."""
-        self.monitor.update(activity, now)
+        self.monitor.update(activity, now, files)
         return int((self.directory / "idle").read_text().split()[0]) <= now
 
 
@@ -53,6 +53,26 @@ def test_activity_on_any_node_postpones_pausing_the_idle_cluster(master):
     assert not worker.sample(120, "jobs")
     assert [master.sample(now) for now in (121, 195, 196)] == [False, False, True]
     assert worker.sample(197)
+
+
+def test_files_on_any_node_postpone_the_pause_until_they_are_gone(master):
+    worker, note = add_worker(master), master.directory / monitor.POSTPONED
+    for now in range(10, 1000, 10):
+        assert not worker.sample(now, files="compute001 has files")
+        assert not master.sample(now)
+        assert note.exists() == (now > 60 + monitor.REPORT_SECONDS)
+    assert "compute001 has files" in note.read_text()
+    assert not (master.directory / "activity").exists()
+    assert not master.sample(1000, "SSH session")
+    assert not master.sample(1010)
+    assert note.exists()
+    assert master.sample(1000 + monitor.POSTPONE_SECONDS + monitor.REPORT_SECONDS)
+    assert not note.exists()
+
+
+def test_worker_with_no_coordinator_stays_on_for_its_files(master):
+    worker = add_worker(master, cluster="another cluster")
+    assert not worker.sample(2 * LEASE_SECONDS, files="compute001 has files")
 
 
 def test_activity_on_a_worker_just_before_the_limit_is_awaited(master):

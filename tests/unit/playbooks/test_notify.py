@@ -144,6 +144,15 @@ def test_lifetime_is_reported_once_when_near_and_once_when_reached(node, length,
     assert node.poll(due + HOUR, due + 2 * HOUR) == [None, None]
 
 
+def test_postponed_idle_pause_is_reported_once_a_day(node):
+    (node.path / "postponed").touch()
+    assert node.poll(BOOT + HOUR, BOOT + HOUR, BOOT + 25 * HOUR) == [
+        "limit_postponed",
+        None,
+        "limit_postponed",
+    ]
+
+
 def test_extended_lifetime_is_reported_again(node):
     for due in (BOOT + HOUR, BOOT + 2 * HOUR):
         node.set_deadline(due, "lifetime")

@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 
 from elasticluster._node.limits.probes import Probe
 from elasticluster._node.limits.sessions import AUTOMATIC, BASHRC, SshSessions, Terminals
+from elasticluster._node.limits.volatile import VolatileFiles
 from elasticluster.playbooks.nodelib import run as run_command
 
 STATE = Path("/var/lib/elasticluster-limits")
@@ -36,6 +37,10 @@ FINISHED_SECONDS = 60  # how long that is valid
 FINISHED_IDLE_LIMIT = 120  # the idle limit meanwhile
 BACKUP_UNIT = Path("/etc/systemd/system/elasticluster-backup.service")
 BACKUP_SECONDS = 1800  # how long a backup may delay an idle pause
+POSTPONED = "postponed"  # a file in RUN, which says why an idle cluster has stayed on
+POSTPONE_SECONDS = 360  # for how long at a time
+FILES_SECONDS = 60  # how long a node's report of files that a pause would erase is valid
+MAX_FILES_TEXT = 200  # characters
 SHELLS = {"sh", "bash", "dash", "zsh", "ksh", "csh", "tcsh", "fish"}
 EDITOR_DIRECTORIES = ("/.vscode-server", "/.vscodium-server", "/.cursor-server")
 USER_IDS = range(1000, 60000)
@@ -229,6 +234,8 @@ class Monitor:
         self._last_active = now
         self._reported, self._has_workers = "", False
         self._backed_up_after, self._backup_deadline = 0.0, 0.0
+        self._files, self._files_valid_until, self._postponed_until = "", 0.0, 0.0
+        self._reported_files = ""
 
     def listen(self, address: str = "") -> socketserver.TCPServer:
         """Start and return a server that responds to the workers' polls in a background thread."""
@@ -239,7 +246,7 @@ class Monitor:
 
             def handle(self) -> None:
                 with contextlib.suppress(OSError, ValueError, KeyError, TypeError):
-                    self.wfile.write(respond(json.loads(self.rfile.readline(500))))
+                    self.wfile.write(respond(json.loads(self.rfile.readline(4096))))
 
         class Server(socketserver.ThreadingTCPServer):
             allow_reuse_address = daemon_threads = True
@@ -253,20 +260,26 @@ class Monitor:
         if request["cluster"] != self._config["cluster"]:
             return b""
         self._reported, self._has_workers = request["activity"] or self._reported, True
+        self._reported_files = request.get("files") or self._reported_files
         state = {"idle": self.idle_limit, "time_left": self.time_left, "verdict": self.verdict}
         return json.dumps({"deadlines": read_text(self._state / "deadlines"), **state}).encode()
 
-    def update(self, activity: str, now: float) -> None:
-        """Process one activity sample, and update the file that holds this node's idle power-off time."""
+    def update(self, activity: str, now: float, files: str = "") -> None:
+        """Process one activity sample, and update the file that holds this node's idle power-off time.
+
+        Args:
+            files: describes the files that a pause would erase on this node, if the limit yields to them.
+        """
         awake_until = float(read_text(self._state / "awake-until") or 0)
         if self._config["coordinator"] is None:
+            self._note_files(files, now)
             self._decide(activity, awake_until, now)
             lease_start = now
         else:
             self._reported = activity or self._reported  # kept until the coordinator has it
-            if has_answered := self._poll(self._reported):
+            if has_answered := self._poll(self._reported, files):
                 self._reported = ""
-            if has_answered or activity:
+            if has_answered or activity or files:
                 self._last_active = now
             lease_start = self._last_active
         if self.verdict and self.verdict <= awake_until and self.verdict <= self._read_command_time():
@@ -290,9 +303,26 @@ class Monitor:
             self.time_left = self.idle_limit or 0
             return
         self._last_active = max(self._last_active, awake_until)
-        self.time_left = self._last_active + self._shorten(self.idle_limit, now) - now
-        if self.time_left <= (-REPORT_SECONDS if self._has_workers else 0):
-            self.verdict = self.verdict or (None if self._awaits_backup(now) else now)
+        due = max(self._last_active + self._shorten(self.idle_limit, now), self._postponed_until)
+        self.time_left = due - now
+        is_idle = self.time_left <= (-REPORT_SECONDS if self._has_workers else 0)
+        if self.verdict or not is_idle or self._awaits_backup(now):
+            return
+        if self._files:
+            self._postponed_until = now + POSTPONE_SECONDS
+            write_text(self._run / POSTPONED, f"{time.ctime(now)}: {self._files!a}\n")
+        else:
+            self.verdict = now
+
+    def _note_files(self, files: str, now: float) -> None:
+        """Keep the latest report of files from any node. Busy nodes do not search for them."""
+        files, self._reported_files = files or self._reported_files, ""
+        if files:
+            self._files, self._files_valid_until = files, now + FILES_SECONDS
+        elif self._files and now > max(self._files_valid_until, self._last_active + FILES_SECONDS):
+            self._files = ""
+        if not self._files:
+            (self._run / POSTPONED).unlink(missing_ok=True)
 
     def _awaits_backup(self, now: float) -> bool:
         """Start one backup per idle period, and return whether the pause should wait for it.
@@ -314,8 +344,8 @@ class Monitor:
                 return min(idle_limit, FINISHED_IDLE_LIMIT)
         return idle_limit
 
-    def _poll(self, activity: str) -> bool:
-        request = json.dumps({"cluster": self._config["cluster"], "activity": activity})
+    def _poll(self, activity: str, files: str) -> bool:
+        request = json.dumps({"cluster": self._config["cluster"], "activity": activity, "files": files})
         try:
             with socket.create_connection((self._config["coordinator"], self._config["port"]), 5) as peer:
                 peer.sendall(f"{request}\n".encode())
@@ -337,11 +367,15 @@ def main() -> None:
     monitor = Monitor(config, time.time())
     sessions = SshSessions(RUN / "ssh-session", bashrc=BASHRC)
     sampler = Sampler(config["probes"], config["job_processes"], sessions)
+    volatile = VolatileFiles(config["volatile"]) if config.get("volatile") else None
     if config["coordinator"] is None:
         monitor.listen()
     while True:
         activity = sampler.find_activity(monitor.time_left) if monitor.idle_limit else ""
-        monitor.update(activity and f"{activity} on {socket.gethostname()}", time.time())
+        files = volatile.describe(is_busy=bool(activity)) if volatile else ""
+        name = socket.gethostname()
+        files = files and f"{name} {files}"[:MAX_FILES_TEXT]
+        monitor.update(activity and f"{activity} on {name}", time.time(), files)
         time.sleep(POLL_SECONDS)
 
 

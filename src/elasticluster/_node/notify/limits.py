@@ -16,6 +16,7 @@ HOME = Path("/var/lib/elasticluster-notify")
 STATE = Path("/var/lib/elasticluster-limits")
 RUN = Path("/run/elasticluster-limits")
 MIN_WARNING, MAX_WARNING = 600, 86400  # seconds; in between, a tenth of the time from boot to deadline
+REMINDER = 86400  # seconds between messages about a postponed pause
 CAUSES = {"lifetime": "its lifetime has expired", "budget": "its budget is used up", "idle": "it is idle"}
 
 log = logging.getLogger(__name__)
@@ -48,6 +49,11 @@ class LimitWatcher:
             message = f"Cluster {cluster} is powering off, because {CAUSES[limit]}."
             is_new = not was_powering_off and self._claim(f"reached {limit} {due}")
             return build_payload(cluster, "limit_reached", message) if is_new else None
+        if (self._run / "postponed").exists() and self._claim(f"postponed {now // REMINDER:.0f}"):
+            message = (
+                f"Cluster {cluster} is idle, but stays on, because a pause would erase files. See `status`."
+            )
+            return build_payload(cluster, "limit_postponed", message)
         due, limit = next((deadline for deadline in deadlines if deadline[1] != "idle"), (0, ""))
         if not limit or due - now > min(max((due - booted) / 10, MIN_WARNING), MAX_WARNING):
             return None

@@ -18,13 +18,12 @@ from elasticluster.cluster._workflows.base import Plan
 from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.config.assignments import Changes
+from elasticluster.config.template import with_default_idle
 from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.scaling.service import ServiceState
 from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import ClusterError, ClusterSizeError, ElastiClusterError
 from elasticluster.model import ClusterRecord, Report, Verdict
-
-_IDLE_SECONDS = 1800
 
 
 class Startup:
@@ -226,6 +225,4 @@ def _build_start_error(report: Report) -> ClusterSizeError:
 
 
 def _with_idle_limit(cluster: ClusterRecord) -> ClusterRecord:
-    if cluster.limits.pause_when_idle:
-        return cluster
-    return replace(cluster, limits=replace(cluster.limits, pause_when_idle=_IDLE_SECONDS, default_idle=True))
+    return replace(cluster, limits=with_default_idle(cluster.limits))

@@ -94,7 +94,7 @@ def plan_edits(
         return Edits(draft=Draft(handle))
     overrides = get_overrides(record) if overrides is None else overrides
     creator = creator.with_overrides(record.template, overrides)
-    template = _keep_idle_limit(record, creator.load_template(record.template))
+    template = creator.load_template(record.template)
     clouds.reject_cloud_change(record, template.cloud)
     merged = replace(merge_template(record, template), overrides=overrides)
     for path in {*find_missing_rosters(template.setup).values()} - {
@@ -184,14 +184,6 @@ def _find_autoscaler_edit(
             wanted=f"new {', '.join(edited)}",
             fate=Disposition.SET_UP,
         )
-
-
-def _keep_idle_limit(record: ClusterRecord, template: Template) -> Template:
-    """Keep the idle limit that `run` sets if the template has none."""
-    if template.limits.pause_when_idle or not any(run.owns_cluster for run in record.runs):
-        return template
-    idle, is_default = record.limits.pause_when_idle, record.limits.default_idle
-    return replace(template, limits=replace(template.limits, pause_when_idle=idle, default_idle=is_default))
 
 
 def _merge_volumes(edits: Edits, template: Template, scope: Scope) -> Edits:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -14,7 +15,7 @@ from elasticluster.naming import printable
 
 _RUN = "/run/elasticluster-limits"
 _TIMEOUT = 30  # seconds
-_ACTIVITY_RE = re.compile(r"([0-9]{1,12}) .*?: ['\"](.{1,200})['\"]")
+_ACTIVITY_RE = re.compile(r"([0-9]{1,12}) .*?: ['\"](.{1,2000})['\"]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,9 +28,23 @@ class Activity:
 
 def read_activity(cluster: ClusterRecord, context: Context) -> Activity | None:
     """Return the last activity that postponed the idle pause, or None if there is no record of any."""
-    if not cluster.limits.pause_when_idle:
-        return None
-    script = f'cd {_RUN} && time=$(stat -c %Y activity) && echo "$(($(date +%s) - time)) $(cat activity)"'
+    return _read_event(cluster, context, "activity") if cluster.limits.pause_when_idle else None
+
+
+def describe_postponed_pause(cluster: ClusterRecord, context: Context) -> str:
+    """Return a warning if the default idle limit has yielded to files, or else an empty string."""
+    event = _read_event(cluster, context, "postponed") if cluster.limits.default_idle else None
+    if not event:
+        return ""
+    return (
+        f"Cluster '{cluster.name}' did not pause when it was idle, because {event.description}\n"
+        "It stays on until such files are moved to /home or deleted. To pause it now and erase them: "
+        f"{CommandLine('pause', cluster.name)}"
+    )
+
+
+def _read_event(cluster: ClusterRecord, context: Context, name: str) -> Activity | None:
+    script = f'cd {_RUN} && time=$(stat -c %Y {name}) && echo "$(($(date +%s) - time)) $(cat {name})"'
     match = _ACTIVITY_RE.fullmatch(_run_on_coordinator(cluster, context, script))
     return Activity(printable(match[2]), int(match[1])) if match else None
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Iterator
 from dataclasses import replace
+from typing import NamedTuple
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
@@ -22,6 +23,13 @@ from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, Limits, NodeSpec
 
 
+class Obstacle(NamedTuple):
+    """Why a cluster cannot power off safely, and how else it could be created, if at all."""
+
+    reason: str
+    remedy: str = ""
+
+
 def check_values(limits: Limits) -> None:
     """Raise ConfigurationError if a limit set through the Python API has an invalid value."""
     values = [
@@ -33,6 +41,8 @@ def check_values(limits: Limits) -> None:
     for name, value, minimum in values:
         if value is not None and not (type(value) in (int, float) and minimum <= value < math.inf):
             raise ConfigurationError(f"Invalid `{name}` {value!r}; expected a number of at least {minimum}.")
+    if limits.idle_mode == "auto" and not (limits.default_idle and limits.pause_when_idle):
+        raise ConfigurationError("`idle_mode='auto'` requires `pause_when_idle` and `default_idle=True`.")
 
 
 def find_home_server(cluster: ClusterRecord, setup: SetupProvider | None) -> str:
@@ -74,19 +84,27 @@ def find_price_problems(cluster: ClusterRecord, provider: object) -> Iterator[st
 
 def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: SetupProvider | None) -> str:
     """Return the reason automatic power-off is unsafe for the cluster, or an empty string if it is safe."""
-    if not has_limits(cluster):
+    obstacle = find_power_off_obstacle(cluster, provider, setup) if has_limits(cluster) else None
+    if not obstacle:
         return ""
+    advice = "remove lifetime and budget, and set pause_when_idle=never"
+    return f"{obstacle.reason}; {advice}" + f", or {obstacle.remedy}" * bool(obstacle.remedy)
+
+
+def find_power_off_obstacle(
+    cluster: ClusterRecord, provider: object, setup: SetupProvider | None
+) -> Obstacle | None:
     data = list_expected_data(cluster, setup)
     for node in cluster.nodes:
-        effect = _get_effect(provider, node.spec)
+        effect = get_power_off_effect(provider, node.spec)
         if not effect.resumable:
-            return "this cloud provider cannot resume instances; remove lifetime, pause_when_idle and budget"
+            return Obstacle("this cloud provider cannot resume instances")
         if effect.loss and (held := describe_data(data, node.name)):
-            return (
-                f"{node.name} holds {held}, but {effect.loss} at power-off; remove the limits, or create "
-                f"the cluster with {effect.remedy} in [cluster/{cluster.template}/{node.kind}]"
+            return Obstacle(
+                f"{node.name} holds {held}, but {effect.loss} at power-off",
+                f"create the cluster with {effect.remedy} in [cluster/{cluster.template}/{node.kind}]",
             )
-    return ""
+    return None
 
 
 def is_lost_at_power_off(provider: object, spec: NodeSpec, paths: Collection[str]) -> bool:
@@ -94,15 +112,19 @@ def is_lost_at_power_off(provider: object, spec: NodeSpec, paths: Collection[str
 
     That data is the pending uploads on its boot disk, and the results at `paths`.
     """
-    return bool(_get_effect(provider, spec).loss or (paths and erases_scratch(provider)))
+    return bool(get_power_off_effect(provider, spec).loss or (paths and erases_scratch(provider)))
 
 
 def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
     """Yield notices, shown before a start, about how automatic power-off affects jobs, data and billing."""
-    effects = {spec.kind: _get_effect(provider, spec) for spec in cluster.specs}
+    effects = {spec.kind: get_power_off_effect(provider, spec) for spec in cluster.specs}
     yield _describe_triggers(cluster)
     yield from filter(None, dict.fromkeys(effect.billing for effect in effects.values()))
     yield from (f"Note: {problem}." for problem in find_price_problems(cluster, provider))
+    if cluster.limits.default_idle:
+        yield "An idle cluster stays on while a pause would erase a user's files, and `status` then says so."
+        if not (cluster.limits.lifetime or cluster.limits.budget or cluster.timers.expires):
+            return
     yield from describe_scratch_loss(cluster, provider)
     if isinstance(provider, LocalDiskSource):
         for kind in dict.fromkeys(spec.kind for spec in cluster.specs if provider.has_local_disks(spec)):
@@ -128,5 +150,5 @@ def _describe_triggers(cluster: ClusterRecord) -> str:
     return f"The cluster pauses {when}: its nodes power off and keep their data.{jobs}"
 
 
-def _get_effect(provider: object, spec: NodeSpec) -> PowerOffEffect:
+def get_power_off_effect(provider: object, spec: NodeSpec) -> PowerOffEffect:
     return provider.describe_power_off(spec) if isinstance(provider, PowerOffDescriber) else PowerOffEffect()

@@ -17,11 +17,11 @@ from elasticluster.engine._accounting.observe import NodeLog
 from elasticluster.engine.interfaces.limits import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
 from elasticluster.engine.limits.legacy_rules import UNDECLARED_RULES
-from elasticluster.engine.limits.results import list_result_probes
+from elasticluster.engine.limits.results import describe_volatile_storage, list_result_probes
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import KeypairError, ReadinessError
-from elasticluster.model import ClusterRecord, NodeRecord
+from elasticluster.model import ClusterRecord, Json, NodeRecord
 
 PORT = 288
 """The coordinator's port: privileged, and below the range that NFS clients use."""
@@ -76,6 +76,7 @@ def install_timers(
     def build_command(node: NodeRecord) -> list[str]:
         rules = rules_by_kind.get(node.kind, UNDECLARED_RULES)
         own_probes = [*probes, *list_result_probes(cluster, context.provider, node)]
+        volatile = describe_volatile_storage(cluster, context.provider, node)
         files = {
             "stop-first": "\n".join(rules.stop_first),
             "kill-jobs": "\n".join(rules.kill_jobs),
@@ -83,7 +84,7 @@ def install_timers(
             "delays": _format_delays(cluster, server_delay if node.name in last else WORKER_DELAY),
             "deadlines": _format_deadlines(cluster, now),
             "awake-until": f"{now + _SETUP_SECONDS:.0f}",
-            "monitor.json": _format_monitor_config(cluster, node, own_probes, rules),
+            "monitor.json": _format_monitor_config(cluster, node, own_probes, rules, volatile),
             "monitor.py": _bundle_monitor(),
         }
         return isolate(_build_installer("update", cluster, files))
@@ -184,7 +185,7 @@ def _format_delays(cluster: ClusterRecord, delay: int) -> str:
 
 
 def _format_monitor_config(
-    cluster: ClusterRecord, node: NodeRecord, probes: Sequence[Probe], rules: PowerOffRules
+    cluster: ClusterRecord, node: NodeRecord, probes: Sequence[Probe], rules: PowerOffRules, volatile: Json
 ) -> str:
     coordinator = cluster.node(cluster.timers.coordinator) or node
     address = coordinator.private_ip or coordinator.address or coordinator.name
@@ -195,6 +196,7 @@ def _format_monitor_config(
         "port": PORT,
         "idle": cluster.limits.pause_when_idle,
         "job_processes": rules.job_processes,
+        "volatile": volatile,
         "probes": [
             {"argv": (*(() if probe.demand or probe.root else as_user), *probe.argv), "demand": probe.demand}
             for probe in probes

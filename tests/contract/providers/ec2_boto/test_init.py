@@ -36,6 +36,7 @@ def test_init_writes_the_aws_profile_and_region_to_the_template(init, ec2, monke
         "ec2_region": ec2.region,
         "image_user": "admin",
         "flavor": "t3.small",
+        "pause_when_idle": "auto",
     }
     assert init.ok("aws").items() >= expected.items()
     assert {call for call in ec2.calls() if call and not call.startswith(("Describe", "Get"))} == set()
