@@ -172,12 +172,12 @@ def test_run_does_not_power_off_a_node_that_would_lose_its_uploads(world, upload
     world._patch.setattr(MemoryProvider, "describe_power_off", lambda _, spec: effects[spec.kind])
     uploads["compute001"] = [REFUSED]
     assert (world.run("run a job.sh").code, list_states(world)) == (255, RUNNING)
-    assert get_record(world).limits.pause_when_idle is None
+    assert get_record(world).limits.default_idle
 
 
 @pytest.mark.parametrize("limit", ["", "30m"], ids=["default limit", "own limit"])
 @pytest.mark.full
-def test_results_in_scratch_space_keep_the_cluster_running_and_suspend_only_the_default_limit(
+def test_results_in_scratch_space_keep_the_cluster_running_and_postpone_only_the_default_limit(
     world, scratch, limit
 ):
     world.config["cluster/a"]["pause_when_idle"] = limit
@@ -185,21 +185,21 @@ def test_results_in_scratch_space_keep_the_cluster_running_and_suspend_only_the_
     result = world.run("run a job.sh")
     assert (result.code, list_states(world)) == (7, RUNNING), result.output
     record, output = get_record(world), squeeze(result.output)
-    assert (record.limits.pause_when_idle, bool(record.timers.coordinator)) == (
-        (1800, True) if limit else (None, False)
-    )
+    assert (record.limits.pause_when_idle, "until that data is gone" in output) == (1800, not limit)
     assert ("2.00 per hour" in output, "still apply" in output) == (True, bool(limit))
     assert "/scratch/x" in world.ok(f"{result.find_command('stop')} --yes")
 
 
 @pytest.mark.full
-def test_kept_run_suspends_the_default_idle_limit_for_results_in_scratch_space(world, scratch):
+def test_kept_run_keeps_the_default_idle_limit_despite_results_in_scratch_space(world, scratch):
     set_scheduler(world, jobs=[IN_SCRATCH])
     assert world.run("run a job.sh --keep").code == 7
-    assert get_record(world).limits.pause_when_idle is None
+    world.ok(f"resume {get_record(world).name}")
+    limits = get_record(world).limits
+    assert (limits.pause_when_idle, limits.default_idle) == (1800, True)
 
 
-@pytest.mark.parametrize("limit", ["", "30m"], ids=["default limit", "own limit"])
+@pytest.mark.parametrize("limit", ["", "30m", "auto"], ids=["default limit", "own limit", "auto"])
 @pytest.mark.full
 def test_detached_run_suspends_only_the_default_idle_limit_for_a_job_in_scratch_space(world, scratch, limit):
     world.config["cluster/a"]["pause_when_idle"] = limit

@@ -95,7 +95,7 @@ def read_warnings(cluster):
 def test_result_on_a_workers_own_disk_keeps_the_cluster_running(world, worker):
     result = world.run("run a job.sh --results out")
     (record,) = world.records().values()
-    assert (result.code, record.paused, record.limits.pause_when_idle) == (0, False, None), result.output
+    assert (result.code, record.paused, record.limits.pause_when_idle) == (0, False, 1800), result.output
     assert "broken links" not in result.output
     assert f"--node compute001 {record.name}:{worker.mount}/result" in result.find_command("cp")
     assert f"{worker.mount}/result" in world.ok(f"stop --dry-run {record.name}")
@@ -144,7 +144,7 @@ def test_cluster_is_not_paused_after_a_failed_fetch_of_results_that_link_to_tmp(
     )
     Path("job.sh").write_text("ln -s /tmp/on-a-worker out\n")
     assert world.run("run a job.sh").code == 255
-    assert [(r.paused, r.limits.pause_when_idle) for r in world.records().values()] == [(False, None)]
+    assert [(r.paused, r.limits.pause_when_idle) for r in world.records().values()] == [(False, 1800)]
 
 
 def test_with_block_does_not_pause_a_detached_run_whose_results_link_to_tmp(world, cluster):

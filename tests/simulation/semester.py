@@ -108,7 +108,7 @@ class Semester(LongLived, Sequence):
         features = [
             (0.5, {"budget": choice([20, 50, 200])}),
             (0.4, {"lifetime": "8h"}),
-            (0.25, {"pause_when_idle": "1h"}),
+            (0.25, {"pause_when_idle": "auto" if site.lists_prices else "1h"}),
             (0.6, {"buckets": "s3:results:/results", "bucket_key_file": key}),
             (0.5, {"scratch": "/scratch"}),
         ]
@@ -121,7 +121,7 @@ class Semester(LongLived, Sequence):
             template |= {} if site.lists_prices else {"hourly_cost": 1}
             for probability, keys in features:
                 template |= keys if self.chance(probability) else {}
-            site.idle_limits |= {name} if "pause_when_idle" in template else set()
+            site.idle_limits |= {name} if template.get("pause_when_idle") == "1h" else set()
             site.budgets[name].add(template.get("budget", math.inf))
             self.note(f"# [cluster/{name}] {template}")
         self.alerts.customize()

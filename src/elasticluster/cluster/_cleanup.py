@@ -187,16 +187,16 @@ def keep(handle: Handle, losses: Losses, *, pause: bool = True) -> list[str]:
 
 
 def guard_against_limits(handle: Handle, losses: Losses) -> list[str]:
-    """Suspend the default idle limit if powering off would lose data, and return sentences about that."""
+    """Make the default idle limit wait for data that powering off would lose, and describe the limits."""
     record, lines = handle.record, []
     if not (losses.links_to_tmp or _find_endangered(handle, losses)):
         if record.limits.default_idle and len(record.runs) <= 1:
             resume_idle_detection(Operation(record, handle.context()))  # the run's watcher may have held it
         return []
     if record.limits.default_idle:
-        record = replace(record, limits=replace(record.limits, pause_when_idle=None, default_idle=False))
-        lines.append(_apply_suspension(Operation(record, handle.context())))
+        lines.append(_update_monitors(Operation(record, handle.context())))
         handle.reload()
+        record = replace(record, limits=replace(record.limits, pause_when_idle=None))
     if has_limits(record):
         lines.append("The limits that you set still apply, and that data is lost when they power it off.")
     return lines
@@ -224,16 +224,18 @@ def _pause(handle: Handle) -> list[str]:
     return []
 
 
-def _apply_suspension(operation: Operation) -> str:
+def _update_monitors(operation: Operation) -> str:
+    """Tell the nodes' idle monitors about the paths that the record now holds."""
     with contextlib.suppress(LimitError):  # it has recorded the nodes that it did not reach
         arm_timers(operation)
     operation.save()
+    resume_idle_detection(operation)
     if missed := operation.cluster.undelivered_limits:
         return (
-            f"Its default idle limit could not be suspended on {format_names(missed)}, and may still erase "
+            f"Its default idle limit could not be updated on {format_names(missed)}, and may still erase "
             f"that data. To try again, run `{CommandLine('setup', operation.cluster.name)}`."
         )
-    return "Its default idle limit is suspended."
+    return "It does not pause when idle until that data is gone."
 
 
 def _explain_running(handle: Handle, losses: Losses) -> str:

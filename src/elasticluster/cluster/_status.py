@@ -84,7 +84,7 @@ def _check_view(handle: Handle, view: View) -> Status:
         status = read_status(view.record, handle.context(), service=read_service_status(handle))
         waiting = "" if status.operation else WorkingFiles(handle).describe_waiting()
     failure = describe_failed_backup(status.cluster, status.backup)
-    return replace(status, warnings=(*view.warnings, *filter(None, [waiting, failure])))
+    return replace(status, warnings=(*view.warnings, *status.warnings, *filter(None, [waiting, failure])))
 
 
 def _read_view(handle: Handle) -> View:

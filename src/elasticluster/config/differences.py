@@ -77,7 +77,7 @@ def differences(
 ) -> tuple[Difference, ...]:
     """Compare a cluster with its template. `secrets` lists additional keys to mask."""
     target = replace(template.to_record(), min_nodes=cap_min_nodes(record, template))
-    target = replace(target, elastic=template.merge_elastic(record))
+    target = replace(target, elastic=template.merge_elastic(record), limits=template.merge_limits(record))
     target = replace(target, setup=keep_guests(record.setup, target.setup))
     secret_values = collect_secrets(*_collect_settings(record), *_collect_settings(target), names=secrets)
     secret_values |= collect_secrets(*(kind.spec.extra for kind in template.kinds.values()), names=secrets)
@@ -164,7 +164,7 @@ def merge_template(record: ClusterRecord, template: Template) -> ClusterRecord:
         start_failure=template.start_failure,
         open_ports=merge_open_ports(record.open_ports, template.open_ports),
         elastic=template.merge_elastic(record),
-        limits=template.limits,
+        limits=template.merge_limits(record),
         node_storage=merge_node_storage(record, template.node_storage),
         autoscaler=template.merge_autoscaler(record),
         backup=merge_backup(record.backup, template.backup),
@@ -285,9 +285,10 @@ def _pair_limits(
 
 def _flatten_limits(record: ClusterRecord) -> dict[str, Json]:
     limits = record.limits
+    idle = limits.pause_when_idle and format_duration(limits.pause_when_idle)
     values: dict[str, Json] = {
         "lifetime": limits.lifetime and format_duration(limits.lifetime),
-        "pause_when_idle": limits.pause_when_idle and format_duration(limits.pause_when_idle),
+        "pause_when_idle": "auto" if limits.default_idle else idle or limits.idle_mode or None,
         "budget": limits.budget,
         **{f"hourly_cost of {kind} nodes": cost for kind, cost in limits.hourly_costs.items()},
     }

@@ -51,7 +51,7 @@ from elasticluster.config.tables import (
     OPEN_PORTS_FROM,
     PROVIDER,
 )
-from elasticluster.config.template import KindTemplate, Template
+from elasticluster.config.template import KindTemplate, Template, build_limits
 from elasticluster.config.unused import find_overridden, find_unused_keys
 from elasticluster.config.variables import variables
 from elasticluster.model import (
@@ -388,7 +388,7 @@ class TemplateResolver:
             if section.text("scale_down_after"):
                 message = f"scaling requires {kind}_nodes_max"
                 self.report.warnings.append(section.entries["scale_down_after"].ignored(message))
-        return Limits(**parse(LIMIT_KEYS, self._cluster), hourly_costs=costs), elastic
+        return build_limits(parse(LIMIT_KEYS, self._cluster), costs), elastic
 
     def _resolve_bake_workers(self, taken: Collection[str], *, is_elastic: bool) -> bool:
         keys = [] if BAKE_WORKERS.name in taken else [BAKE_WORKERS]
@@ -460,7 +460,7 @@ class TemplateResolver:
                     report_unknown(entry, sorted(per_kind), self.report, self._groups)
             for name in cluster_wide & section.entries.keys():
                 message = f"this key applies to all node kinds and belongs in [{self._cluster.name}]"
-                self.report.warnings.append(section.entries[name].ignored(message))
+                self.report.warnings.append(section.entries[name].unread(message))
 
 
 def _build_spec(kind: str, values: Values) -> NodeSpec:

@@ -389,7 +389,8 @@ class Run:
     def _describe_volatile_storage(self) -> dict[str, Json]:
         """Return the arguments of ``submit`` that keep the default idle limit from erasing results."""
         record = self.cluster.record
-        can_suspend = record.limits.default_idle and record.timers.coordinator == self._state.remote.master
+        is_set_by_run = record.limits.default_idle and not record.limits.idle_mode
+        can_suspend = is_set_by_run and record.timers.coordinator == self._state.remote.master
         is_erased = can_suspend and erases_scratch(self.cluster.cloud_provider)
         return {
             "scratch": list_scratch_mounts(record) if is_erased else [],
