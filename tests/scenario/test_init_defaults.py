@@ -139,3 +139,10 @@ def test_init_says_why_a_cluster_cannot_pause(world, monkeypatch, options, effec
 def test_class_stays_on_and_init_says_what_that_costs(world, options, cost):
     output, settings = init(world, f"--system classroom {options}")
     assert (settings["pause_when_idle"], cost in output) == ("never", True)
+
+
+def test_adding_guests_later_warns_that_they_cannot_resume_the_cluster(world):
+    init(world)
+    assert "guests cannot resume" in world.ok("config set lab global_var_common_guests=3")
+    world.ok("config set lab pause_when_idle=never")
+    assert "guests cannot resume" not in world.ok("config check lab")

@@ -267,6 +267,11 @@ class Configuration:
         template, report = self._resolve_alone(name)
         warnings = [item for item in report.warnings if item.code != "unused" or not self._is_used(item)]
         warnings += [warning for templates, warning in self._misplaced if name in templates]
+        if template.limits.idle_mode == "auto" and not report.problems and template.has_guests:
+            message = (
+                "guests cannot resume a paused cluster; set it to `never`, or to a duration to accept that"
+            )
+            warnings.append(self.problem(f"cluster/{name}", "pause_when_idle", message))
         lost = [
             *find_lost_protection([*warnings, *self._general_warnings], self.document),
             *find_unread_protection(self.unmatched, self.document, name),

@@ -11,7 +11,6 @@ from elasticluster.engine.limits.checks import find_power_off_obstacle, get_powe
 from elasticluster.engine.limits.timers import PORT
 from elasticluster.engine.ports import SetupProvider
 from elasticluster.providers.registry import get_capabilities, make_cloud_provider, make_setup_provider
-from elasticluster.setup.accounts import count_guests
 
 _STAYS_ON = "The cluster does not pause when it is idle, because"
 
@@ -29,7 +28,7 @@ def choose_idle_default(template: Template) -> IdleDefault:
     capabilities = get_capabilities(template.cloud)
     if capabilities.billed is False or template.limits.pause_when_idle or template.limits.idle_mode:
         return IdleDefault()
-    if any(map(count_guests, template.setup.args.get("environment_vars", {}).values())):
+    if template.has_guests:
         return IdleDefault("never", f"{_STAYS_ON} its guests could not resume it.")
     cluster = replace(template.to_record(), limits=with_default_idle(template.limits))
     cloud, setup = make_cloud_provider(template.cloud), make_setup_provider(template.setup)

@@ -82,6 +82,12 @@ class Template:
         """The declared volumes."""
         return tuple(map(VolumeSpec.parse, self.extra.get("volumes") or ()))
 
+    @property
+    def has_guests(self) -> bool:
+        from elasticluster.setup.accounts import count_guests
+
+        return any(map(count_guests, self.setup.args.get("environment_vars", {}).values()))
+
     def to_record(self, name: str = "") -> ClusterRecord:
         """Return the record for a new cluster.
 
