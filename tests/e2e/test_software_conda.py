@@ -1,4 +1,4 @@
-"""An environment file from Windows, with an editable package from Git, installed by micromamba."""
+"""Changes to the shared conda environment of a running cluster."""
 
 import ssl
 import subprocess
@@ -7,6 +7,7 @@ from http.server import ThreadingHTTPServer
 from threading import Thread
 
 import pytest
+from tests.support.e2e.certificates import HOST_CERTIFICATES
 from tests.support.e2e.images import slurm_image
 from tests.support.e2e.python_index import Quiet
 
@@ -29,6 +30,28 @@ setup=conda
 image_id={image}
 flavor=2cpu-4ram
 compute_nodes=1
+"""
+SLURM = """
+[cloud/local]
+provider=docker
+[login/local]
+image_user=debian
+[setup/conda]
+frontend_groups=slurm_master,conda
+compute_groups=slurm_worker,conda
+global_var_common_login_tools=no
+global_var_common_ca_certificate={certificates}
+global_var_conda_command=no
+global_var_conda_packages={packages}
+setup_mode={mode}
+[cluster/conda]
+cloud=local
+login=local
+setup=conda
+image_id={image}
+flavor=2cpu-4ram
+frontend_nodes=1
+compute_nodes=0
 """
 ENVIRONMENT = """
 dependencies:
@@ -69,3 +92,34 @@ def test_editable_package_survives_setup_and_an_update(new_user, engine, gateway
         finally:
             user.run("stop", "--yes", "--force", "conda")
             server.shutdown()
+
+
+@pytest.mark.parametrize("mode", ["push", "pull"])
+def test_added_package_keeps_virtual_environments_working_on_all_nodes(new_user, engine, mode):
+    user, image = new_user("conda"), slurm_image(engine.api)
+    probe = "venv/bin/python -c 'import sys, six, toolz; print(sys.version_info[1], toolz.__version__)'"
+
+    def configure(packages):
+        user.configure(
+            SLURM.format(image=image, certificates=HOST_CERTIFICATES, packages=packages, mode=mode)
+        )
+
+    try:
+        configure("python=3.13,toolz=0.12.1")
+        user.ok("start", "conda", timeout=1200)
+        user.ssh("python -m venv --system-site-packages venv && venv/bin/pip install six", "conda")
+
+        configure("toolz,numpy=1.26")  # that version has no build for Python 3.13
+        result = user.run("setup", "conda", timeout=1200)
+        assert result.returncode
+        assert "add python=3.12 to conda_packages" in " ".join((result.stdout + result.stderr).split())
+        assert user.ssh(probe, "conda").strip() == "13 0.12.1"
+
+        configure("toolz,cytoolz")
+        user.ok("setup", "conda", timeout=1200)
+        user.ok("resize", "conda", "--add", "1:compute", timeout=1200)
+        on_frontend = user.ssh(probe, "conda")
+        assert on_frontend.startswith("13 ")
+        assert user.ssh(f"srun {probe}", "conda") == on_frontend
+    finally:
+        user.run("stop", "--yes", "--force", "conda")

@@ -1,7 +1,8 @@
 ---
-# Creates or updates the conda environment in `common_conda_prefix`, and registers the result as `common_conda`.
+# Creates or updates the conda environment in `common_conda_prefix`.
 #   common_conda_spec: the contents of an environment.yml
-#   common_conda_locks (optional): lock files from other nodes, whose package versions this node should use
+#   common_conda_locks (optional): lock files from other nodes, whose package versions this node should use, best first
+#   common_conda_is_image (optional): whether the environment is for an image, so that nobody depends on its Python yet
 
 - name: Upload micromamba
   ansible.builtin.copy:
@@ -27,12 +28,12 @@
     name: conda_environment.py
     args: ["{{ common_conda_prefix }}"]
     stdin: "{{ common_conda_request | to_json }}" # URLs may contain passwords
+    json: true
   vars:
     common_conda_request:
       spec: "{{ common_conda_spec }}"
       locks: "{{ common_conda_locks | default([]) }}"
+      is_image: "{{ common_conda_is_image | default(false) }}"
       mirror: "{{ conda_mirror | default('') }}"
       proxy: "{{ common_proxy }}"
       python: /usr/bin/{{ "python3.12" if common_system.name == "redhat-9" else "python3" }}
-  register: common_conda
-  changed_when: common_conda.stdout == "changed"

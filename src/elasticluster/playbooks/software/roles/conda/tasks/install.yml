@@ -7,6 +7,7 @@
     common_conda_prefix: "{{ conda_prefix }}"
     common_conda_spec: "{{ conda_spec }}"
     common_conda_locks: "{{ conda_locks | default([]) }}"
+    common_conda_is_image: "{{ conda_locks is undefined }}"
 
 - name: Install conda-run
   elasticluster_files:

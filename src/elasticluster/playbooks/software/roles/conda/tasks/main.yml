@@ -1,17 +1,22 @@
 ---
-- name: Read the conda package versions of existing nodes
-  elasticluster_script:
-    cmd: '[ ! -e "$1" ] || cat "$1"'
-    args: ["{{ conda_prefix }}/elasticluster-lock.json"]
-  register: conda_lock
-  changed_when: false
+- name: Find the conda package versions
+  ansible.builtin.import_tasks: versions.yml
 
-- name: Collect the conda package versions # noqa: run-once[task] - the strategy is linear
-  ansible.builtin.set_fact:
-    conda_locks: >-
-      {{ (ansible_play_hosts + elasticluster_peers | default([]))
-         | map("extract", hostvars) | map(attribute="conda_lock.stdout", default="") | select | unique }}
-  run_once: true
+# One node chooses the versions, and the others follow it. In a new cluster, all start at once and are aligned afterwards.
+- name: Choose the conda package versions
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: conda
+  vars:
+    common_conda_prefix: "{{ conda_prefix }}"
+    common_conda_spec: "{{ conda_spec }}"
+    common_conda_locks: []
+  when:
+    - "'elasticluster_set_up' not in group_names"
+    - conda_leader in ("", inventory_hostname)
+
+- name: Find the chosen versions
+  ansible.builtin.import_tasks: versions.yml
 
 - name: Install the conda environment
   ansible.builtin.include_tasks: install.yml
