@@ -14,7 +14,7 @@ pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 SCRIPT = (
     r"printf '#!/bin/sh\necho attempt\nuntil test -e finish; do sleep 1; done\n' >job.sh; chmod +x job.sh"
 )
-CONDOR = """condor_submit -queue 1 /dev/null executable=job.sh 'requirements=regexp("compute",Machine)'"""
+CONDOR = """echo queue | condor_submit - executable=job.sh 'requirements=regexp("compute",Machine)'"""
 
 
 class System(NamedTuple):
