@@ -228,12 +228,66 @@ def test_rows_that_canvas_adds_get_no_warning():
     assert [line for line, _ in parse_roster(f"{CANVAS},,,,Physics 101,7\n").warnings] == [8]
 
 
-@pytest.mark.parametrize("status", ["Dropped", "WITHDRAWN", "Wait List", "waitlisted", "Not enrolled"])
-def test_student_who_is_not_enrolled_gets_an_account_and_a_warning(status):
+ABSENT = ["Dropped", "WITHDRAWN", "Wait List", "waitlisted", "Not enrolled"]
+
+
+def list_accounts(text, **columns):
+    return [person.user for person in parse_roster(text, columns).people]
+
+
+@pytest.mark.parametrize("status", [*ABSENT, "**Web Drop**", "Withdrawn (late)", "DW", "nicht zugelassen"])
+def test_student_who_is_not_enrolled_gets_no_account(status):
     rows = ["Ada,Drop,ada@example.org,Enrolled", f"Alan,Turing,alan@example.org,{status}"]
     rows.append(f"Ada,Drop,ada@example.org,{status}")  # her former section
-    roster = parse_roster("\n".join(["First name,Last name,Email,Status", *rows]))
+    roster = parse_roster("\n".join(["First name,Last name,Email,Registration Status", *rows]))
+    assert [person.user for person in roster.people] == ["ada"]
+    assert status in roster.skipped[3][1]
+    assert not roster.warnings
+    assert not roster.traces  # which would keep an existing account open
+
+
+@pytest.mark.parametrize("status", ABSENT)
+@pytest.mark.parametrize("header", ["Name,Email,Notes", ""])
+def test_status_without_a_known_heading_skips_its_row_with_a_warning(header, status):
+    roster = parse_roster(f"{header}\nAda King,ada@example.org,\nAlan Kay,alan@example.org,{status}")
+    assert [person.user for person in roster.people] == ["ada"]
     ((line, warning),) = roster.warnings
-    assert (len(roster.people), line) == (2, 3)
-    assert "Alan Turing" in warning
-    assert status in warning
+    assert (line, status in warning) == (3, True)
+
+
+@pytest.mark.parametrize(
+    ("heading", "present", "absent"),
+    [
+        ("Enrolled", "Yes", "No"),
+        ("Active", "TRUE", "FALSE"),
+        ("Dropped", "", "x"),
+        ("Withdrawn", "0", "1"),
+        ("Status", "Enrolled from waitlist", "On waitlist"),
+    ],
+)
+def test_status_is_read_together_with_its_heading(heading, present, absent):
+    assert list_accounts(f"Email,{heading}\nada@example.org,{present}\nalan@example.org,{absent}") == ["ada"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Email,Quiz 1\nada@example.org,Dropped\nalan@example.org,7.5",
+        "Email,Status,Lab 3\nada@example.org,Enrolled,Cancelled\nalan@example.org,Enrolled,",
+        "Email,Payment status\nada@example.org,Declined\nalan@example.org,Paid",
+        "Ada,Drop,ada@example.org\nAlan,Kay,alan@example.org",
+    ],
+)
+def test_word_that_is_not_a_status_locks_nobody_out(text):
+    assert list_accounts(text) == ["ada", "alan"]
+
+
+def test_column_of_statuses_can_be_named_or_ignored():
+    text = "Email,Status,Decision\nada@example.org,Dropped,\nalan@example.org,,Rejected"
+    assert list_accounts(text, status="Decision") == ["ada"]
+    assert list_accounts(text, status="") == ["ada", "alan"]
+
+
+def test_roster_in_which_everyone_has_left_is_rejected_with_the_reason():
+    with pytest.raises(RosterError, match="'Dropped'"):
+        parse_roster("Email,Status\nada@example.org,Dropped")

@@ -26,6 +26,7 @@ from elasticluster.setup.roster.columns import (
     simplify_heading,
 )
 from elasticluster.setup.roster.person import Person, build_person, normalize_id
+from elasticluster.setup.roster.status import find_plain_status, has_grades, is_status_heading, says_absent
 from elasticluster.setup.roster.table import RosterError, Row
 
 COLUMN_KEYS = {
@@ -35,6 +36,7 @@ COLUMN_KEYS = {
     "email": "email",
     "username": "login",
     "id": "id",
+    "status": "status",
 }
 """The role of each key in ``common_guest_columns``."""
 
@@ -105,6 +107,9 @@ class Layout:
         self._choose_ids()
         if named:
             self._spare = [at for at in self._positions if at not in self._roles and self._may_identify(at)]
+        self._statuses = self._find_role("status")
+        self._possible_statuses: list[int] = []
+        self._choose_statuses()
 
     @property
     def has_names(self) -> bool:
@@ -113,6 +118,19 @@ class Layout:
     def list_other_data(self, row: Row) -> list[str]:
         """Return a row's cells, such as grades, that neither name nor identify the person."""
         return [cell for position, cell in enumerate(row.cells) if cell and position not in self._roles]
+
+    @property
+    def has_statuses(self) -> bool:
+        """Whether a column is known to hold statuses. Otherwise, `find_absence` guesses."""
+        return bool(self._statuses)
+
+    def find_absence(self, row: Row) -> str:
+        """Return the status by which a row's person has left or is not admitted, as a reason to skip it."""
+        for position in self._statuses:
+            if says_absent(self._header.get(position), row.get(position)):
+                return f"its column {quote(self._label(position))} says {quote(row.get(position))}"
+        status = find_plain_status(map(row.get, self._possible_statuses))
+        return status and f"it says {quote(status)}"
 
     def read(self, row: Row) -> Person | None:
         """Return None if the row has no name or identifier."""
@@ -214,6 +232,14 @@ class Layout:
                 raise RosterError(self._header.line, f"common_guest_columns names {quote(column)} twice")
         return roles | chosen
 
+    def _choose_statuses(self) -> None:
+        if "status" in self._named:
+            return
+        unused = [position for position in self._positions if position not in self._roles]
+        self._statuses = [position for position in unused if is_status_heading(self._header.get(position))]
+        if not self._statuses:
+            self._possible_statuses = [at for at in unused if not has_grades(self._list_cells(at))]
+
     def _choose_email(self) -> None:
         """Use one column of addresses. The others may be those of tutors, parents or partners."""
         if "email" in self._named:
@@ -286,9 +312,8 @@ class Layout:
         has_ids = any(person.id for _, person in people)
         inferred = None if has_ids else self._infer_id(people)
         has_words_as_ids = self._roles.get(0) == "id" and not has_ids  # as in nbgrader
-        has_other_key = (inferred is not None and self._is_key(inferred)) or {*self._roles.values()} - {
-            *_NAMES
-        }
+        identifiers = {*self._roles.values()} - {*_NAMES, "status"}
+        has_other_key = (inferred is not None and self._is_key(inferred)) or identifiers
         if has_words_as_ids or not has_other_key:
             self._infer_name()
         if inferred is not None and self._fallback_name is None:

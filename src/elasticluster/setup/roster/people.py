@@ -13,6 +13,7 @@ from elasticluster.setup.roster import workbook
 from elasticluster.setup.roster.columns import EMAIL_RE, ID_RE, read_header, remove_addresses
 from elasticluster.setup.roster.layout import NAME_THE_COLUMNS, Layout, find_header
 from elasticluster.setup.roster.person import IDENTIFIERS, Person, Roster, build_person
+from elasticluster.setup.roster.status import find_plain_status, list_cells_after_name
 from elasticluster.setup.roster.table import (
     SAVE_AS,
     RosterError,
@@ -31,10 +32,6 @@ _SUBHEADINGS = 2  # a gradebook's rows of dates and points
 _MAX_NAME = 200
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
 _CANVAS_ROWS = ("Points Possible", "Student, Test", "Test Student")
-_NOT_ENROLLED_RE = re.compile(
-    r"(?i)(web )?(drop(ped)?|withdr(awn|ew)|wait(ing)?[ -]?list(ed)?"
-    "|(un|not )enrolled|cancell?ed|inactive|suspended)"
-)
 _LIST_MARK_RE = re.compile(r"^(\d+[.)]|[-*•])\s+")
 # What other code pages' letters look like in Windows-1252.
 _SYMBOL_RE = re.compile(r"[¡-©¬¯±-³¶¸¹¼-¿×÷†‡‰][^\W\d_]|[^\W\d_][³¹¾¿]|Ã[^\x00-\x7f]")  # noqa: RUF001
@@ -93,6 +90,7 @@ def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
         pairs = [*_read_columns(rows, layout, roster)]
     else:  # a spreadsheet does not quote the commas in a single column, unless they are its separator
         pairs = [(row, _read_cells(row, header)) for row in rows]
+    pairs = [*_skip_absent(pairs, layout, roster)]
     titles = {*_find_titles(pairs, has_header=bool(header))}
     for row, person in (pair for pair in pairs if pair[0].line in titles):
         advice = "if it is a person, add an e-mail address"
@@ -103,8 +101,6 @@ def _parse_table(table: Table, columns: Mapping[str, str]) -> Roster:
         roster.warnings.extend(_check_first_row(pairs))
     if layout or all(row.cells[1:] for row, _ in pairs):  # a plain list may mix names and addresses
         pairs = [*_check_identifiers(pairs, layout, roster)]
-    if layout:
-        roster.warnings.extend(_check_enrollment(pairs, layout))
     return _finish(pairs, roster, "one name or e-mail address per line")
 
 
@@ -211,19 +207,29 @@ def _check_identifiers(pairs: _Pairs, layout: Layout | None, roster: Roster) -> 
         yield row, person
 
 
-def _check_enrollment(pairs: _Pairs, layout: Layout) -> Iterator[tuple[int, str]]:
-    """Yield a warning for each row of a student who has left. One who has changed sections has two rows."""
-    statuses = {
-        row.line: [*filter(_NOT_ENROLLED_RE.fullmatch, layout.list_other_data(row))] for row, _ in pairs
-    }
-    enrolled = {person for row, person in pairs if not statuses[row.line]}
+def _skip_absent(pairs: _Pairs, layout: Layout | None, roster: Roster) -> _Pairs:
+    """Skip the rows of people who have left or are not admitted. Their accounts get locked.
+
+    A student who has changed sections has another row, and keeps their account through that.
+    """
+    is_guess = not (layout and layout.has_statuses)
+    advice = "if that is not their status, set `status` in `global_var_common_guest_columns`" * is_guess
+    present = []
     for row, person in pairs:
-        if person not in enrolled:
-            name, status = quote(person.name or person.user), quote(statuses[row.line][0])
-            yield (
-                row.line,
-                f"{name} gets an account, although the row says {status}; to prevent that, delete it",
-            )
+        if layout:
+            reason = layout.find_absence(row)
+        else:
+            status = find_plain_status(list_cells_after_name(row))
+            reason = status and f"it says {quote(status)}"
+        if reason:
+            roster.skip(row, reason, advice)
+        else:
+            present.append((row, person))
+    if pairs and not present:
+        line = pairs[0][0].line
+        problem = f"every row is skipped, and this one because {roster.skipped[line][1]}"
+        raise RosterError(line, f"{problem}; to lock all guests, set `global_var_common_guests=0`")
+    return present
 
 
 def _read_cells(row: Row, header: Row | None) -> Person:
