@@ -1,5 +1,7 @@
 """A class that a release left running keeps its accounts and passwords; see README.md."""
 
+import json
+
 import pytest
 from tests.support.paths import RELEASED
 from tests.support.released.class_site import ClassSite
@@ -39,3 +41,25 @@ def test_former_student_returns_to_their_account_and_a_new_one_gets_an_unused_ui
     assert accounts.pop("grace") not in then.values()
     assert accounts == then
     assert sample["handout"].items() <= site.read_handout().items()
+
+
+def test_handout_prints_teachers_and_administrators_only_by_name(site):
+    sample = site.restore(RELEASED / RELEASES[5] / "running/class.yaml")
+    site.write_roster(sample["roster"])
+    students = [user for user in sample["handout"] if user not in ("ada", "jg")]
+    groups = {"admins": ["admin", "ada"], "teachers": ["jg"], "students": students}
+    people = site.frontend.root / "etc/jupyterhub/people.json"
+    people.write_text(json.dumps({"addresses": {}, "groups": groups}))
+    passwords = site.read_passwords()
+
+    def list_printed(command):
+        words = site.ok(command).replace(",", " ").split()
+        return {user for user, password in passwords.items() if password in words}
+
+    assert list_printed("handout a") == list_printed("handout a --csv") == {*students}
+    assert list_printed("handout a jg admin") == {"jg", "admin"}
+    assert "handout a ada jg" in site.ok("handout a")
+
+    people.write_text(json.dumps({"addresses": {}, "groups": {"teachers": [*sample["handout"]]}}))
+    with pytest.raises(AssertionError, match="only by name"):
+        site.ok("handout a")

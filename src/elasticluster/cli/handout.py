@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.hints import CommandLine
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.spreadsheet import format_text
 
@@ -30,6 +31,9 @@ class _HandoutCommand(Command):
         with handle.runner:
             handout = fetch_handout(handle, self.params.users, reset=reset)
         (_print_csv if self.params.csv else _print_slips)(handout)
+        if handout.omitted:
+            command = CommandLine("handout", self.params.cluster, *handout.omitted)
+            say(f"Teachers and administrators are left out. To print their logins: {command}")
         for warning in handout.warnings:
             say(f"WARNING: {warning}")
 
@@ -42,7 +46,10 @@ class PrintHandout(_HandoutCommand):
     def add_arguments(self, parser: Any) -> None:
         super().add_arguments(parser)
         parser.add_argument(
-            "users", nargs="*", metavar="USER", help="Users to print (default: all except the login user)."
+            "users",
+            nargs="*",
+            metavar="USER",
+            help="Users to print (default: all except teachers and administrators).",
         )
 
     def execute(self) -> None:

@@ -44,12 +44,17 @@ class Credentials:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Handout:
-    """What users need to log in. `fingerprint` is empty unless the URL has a self-signed certificate."""
+    """What users need to log in. `fingerprint` is empty unless the URL has a self-signed certificate.
+
+    `omitted` has the teachers and administrators who were left out because no user was named, apart from the
+    login user.
+    """
 
     url: str
     fingerprint: str
     users: tuple[Credentials, ...]
     warnings: tuple[str, ...]
+    omitted: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,17 +70,19 @@ class _Https:
 class _Reply:
     users: tuple[Credentials, ...]
     addresses: Mapping[str, Line] = field(default_factory=dict)
+    staff: tuple[Line, ...] = ()
     https: _Https | None
 
 
 def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = False) -> Handout:
     """Return the logins of `users`, after giving them new passwords if `reset` is set.
 
-    A guest can be given by their address. By default, all users are listed except the login user, whose
-    password gives root access.
+    A guest can be given by their address. By default, all users are listed except teachers and
+    administrators, including the login user, because their passwords open other people's files.
 
     Raises:
-        UsageError: the cluster has no JupyterHub, or a user is unknown. No password is changed then.
+        UsageError: the cluster has no JupyterHub, a user is unknown, or there is nobody to list by default.
+            No password is changed then.
         ReadinessError: the hub's node is paused, unreachable or not set up.
     """
     page = find_hub(handle)
@@ -95,13 +102,22 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
             f"JupyterHub has no user {printable(format_names(unknown))}.",
             hint=f"To list its users: {CommandLine('handout', handle.name)}\n{setup}",
         )
-    names = users or [user for user in known if user != node.spec.image_user] or [*known]
+    login = node.spec.image_user
+    omitted = () if users else tuple(user for user in reply.staff if user != login)
+    names = users or [user for user in known if user != login and user not in omitted]
+    if not names:
+        by_name = CommandLine("handout", handle.name, (*omitted, login)[0])
+        raise UsageError(
+            "JupyterHub has only teachers and administrators, whose passwords are printed only by name.",
+            hint=f"To print one: {by_name}",
+        )
     url, fingerprint = _find_url(node, page, reply.https)
     return Handout(
         url=url,
         fingerprint=fingerprint,
         users=tuple(known[user] for user in dict.fromkeys(names)),
         warnings=tuple(_list_warnings(handle.record, node, reply.https)),
+        omitted=omitted,
     )
 
 
