@@ -20,3 +20,15 @@
   when: >-
     [common_has_resolver, common_volumes, common_shared_home == "nfs", common_mounts, common_has_had_mounts, common_has_accounts,
      common_checks_owners] is any
+
+- name: Make the login user's home directory private # on an existing host, it is not ours to change
+  elasticluster_script:
+    name: private_home.py
+    args: ["{{ elasticluster.nodes[inventory_hostname].image_user }}", "{{ 'enter' if common_has_home_readers else 'none' }}"]
+    json: true
+  vars:
+    # These run jobs under accounts of their own, which must still reach the files whose paths they are given.
+    common_has_home_readers: >-
+      {{ elasticluster.has_custom_setup | default(true)
+         or elasticluster.systems | map(attribute="name") | intersect(["hadoop", "matlab", "spark"]) | length > 0 }}
+  when: common_is_new and common_creates_homes and elasticluster.nodes[inventory_hostname].existing_host is not defined
