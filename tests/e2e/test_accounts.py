@@ -211,15 +211,18 @@ def test_releasing_a_host_keeps_user_accounts_but_removes_their_group_membership
     assert not node.is_locked("bob")
 
 
-def test_locking_an_account_ends_only_its_idle_sessions(node):
+def test_processes_of_locked_users_end_although_they_ignore_signals(node):
     node.apply(users=USERS)
-    node.run("cp /bin/sh /opt/sshd-session; mkfifo -m 666 /tmp/idle")
-    for name, command in (("alice", "read line </tmp/idle"), ("bob", "sleep 600; :")):
-        node.container.exec_run(["/opt/sshd-session", "-c", command], user=name, detach=True)
-    node.run("until pgrep -u bob sleep && pgrep -u alice sshd; do sleep 0.1; done")
-    report = node.apply()
-    assert "bob is still running a command" in report
-    assert node.run("ps -u alice,bob -o user=").split() == ["bob", "bob"]
+    for name in USERS:
+        node.container.exec_run(["sh", "-c", "trap '' TERM; sleep 600; :"], user=name, detach=True)
+    node.run("until pgrep -u bob sleep && pgrep -u alice sleep; do sleep 0.1; done")
+    locked = node.call(users={"alice": 2001})["locked"]
+    argv = build_script_argv(PLAYBOOKS / "roles/common/files/end_processes.py", locked)
+    assert "Ended the processes of bob" in node.run(shlex.join(argv))
+    assert node.run("ps -u alice,bob -o user=,stat= | awk '$2 !~ /Z/ {print $1}'").split() == [
+        "alice",
+        "alice",
+    ]
 
 
 def test_uid_or_gid_conflict_is_reported_and_no_account_is_changed(node):

@@ -186,9 +186,8 @@ def remove_bob(lab):
     for node in ("frontend001", "compute001", "compute002"):
         assert not lab.can_log_in("bob", key="own", node=node)
         assert lab.ok("alice", "id -u bob", node=node) == "2002"
-    wait_for(lambda: lab.owner.ssh("sudo cat ~bob/queued.out || :") == "bob on compute002\n")
-    lab.owner.ssh("sudo touch /home/lab/go")
-    wait_for(lambda: lab.owner.ssh("sudo cat ~bob/running.out") == "finished\n")
+    assert lab.ok("alice", "squeue -h -u bob -o %r") == "JobHeldUser"
+    assert "CANCELLED" in lab.owner.ssh("sudo cat ~bob/running.out")
     assert lab.ok("alice", "srun id -Gn") == "alice"
 
 
@@ -206,5 +205,7 @@ def add_bob_again(lab):
     for node in ("frontend001", "compute001", "compute002"):
         assert lab.can_log_in("bob", key="own", node=node)
     assert not lab.can_log_in("bob", key="bob")
+    lab.ok("bob", "scontrol release $(squeue -h -u bob -o %i)", key="own")
+    wait_for(lambda: " on compute00" in lab.owner.ssh("sudo cat ~bob/queued.out || :"))
     assert lab.ok("bob", "srun tail -1 /home/lab/notes", key="own") == "bob"
     assert lab.log_in_to_hub(lab.ok("bob", "jupyterhub-password", key="own")).returncode == 0

@@ -21,3 +21,11 @@
       vars:
         verb: main
         concerned: "{{ system.groups | intersect(group_names) | length > 0 }}"
+
+    - name: End the locked users' jobs and processes # now that the schedulers are running
+      ansible.builtin.include_role:
+        name: common
+        tasks_from: end-work
+      vars:
+        common_locked: "{{ (common_server_accounts.locked | default([])) + (common_client_accounts.locked | default([])) }}"
+      when: common_locked | length > 0 and common_system.accounts and "elasticluster_set_up" not in group_names

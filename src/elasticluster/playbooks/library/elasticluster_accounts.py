@@ -18,6 +18,9 @@ Options:
     first_id: the lowest UID and GID for a new user without a UID, or 0 for the node's default.
     absent_nodes: nodes that this setup does not reach, to warn about.
     revoke_only: only lock the former users, and end the memberships and sudo rights that are not listed.
+
+Returns:
+    locked: the users whose accounts are locked. ``roles/common/tasks/end-work.yml`` ends what they run.
 """
 
 from __future__ import annotations
@@ -32,12 +35,11 @@ import json
 import os
 import pwd
 import shutil
-import signal
 import struct
 import subprocess
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 REGISTRY = Path("/var/lib/elasticluster-accounts.json")  # read by bootstrap.sh, claim.py and guests.py
@@ -51,12 +53,6 @@ FIRST_REGULAR_UID = 1000
 FIRST_GUEST_UID = 20001
 PLACEHOLDER, PREFIX = "Reserved by ElastiCluster", "former-"  # also in owners.py
 HOME_NOT_UPDATED = 12  # exit status of usermod
-
-
-class Process(NamedTuple):
-    parent: int
-    name: str
-    program: str
 
 
 def run(*command: str, stdin: str = "") -> str:
@@ -131,44 +127,6 @@ def create_group_directory(path: Path, gid: int) -> None:
     with contextlib.suppress(OSError):  # the file system has no ACLs
         os.setxattr(new, "system.posix_acl_default", acl)
     new.rename(path)
-
-
-def list_processes(uid: int) -> dict[int, Process]:
-    processes = {}
-    for directory in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):  # it has exited
-            lines = (directory / "status").read_text(errors="replace").splitlines()
-            status = {key: value.strip() for key, _, value in (line.partition(":") for line in lines)}
-            if int(status["Uid"].split()[0]) == uid and not status["State"].startswith("Z"):
-                program = (directory / "cmdline").read_text(errors="replace").partition("\0")[0]
-                processes[int(directory.name)] = Process(int(status["PPid"]), status["Name"], program)
-    return processes
-
-
-def runs_command(pid: int, processes: dict[int, Process]) -> bool:
-    """Return whether a process has any descendants besides login shells and SFTP servers."""
-    return any(
-        not process.program.startswith(("-", "sshd")) and process.name != "sftp-server"
-        for process in iter_descendants(pid, processes)
-    )
-
-
-def iter_descendants(pid: int, processes: dict[int, Process]) -> Iterator[Process]:
-    for child, process in processes.items():
-        if process.parent == pid:
-            yield process
-            yield from iter_descendants(child, processes)
-
-
-def close_idle_connections(uid: int) -> bool:
-    """Close a user's SSH connections, except those that may carry a job. Return whether any remain."""
-    processes = list_processes(uid)
-    connections = {pid for pid, process in processes.items() if process.name.startswith("sshd")}
-    idle = {pid for pid in connections if not runs_command(pid, processes)}
-    for pid in idle:
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(pid, signal.SIGKILL)
-    return idle != connections
 
 
 def let_root_switch_to_locked_users() -> None:
@@ -394,7 +352,10 @@ class Accounts:
                 )
             return
         if self.lock(name):
-            self.notices.append(f"Locked user {name} on {{nodes}}. Files and jobs are kept.")
+            self.notices.append(
+                f"Locked user {name} on {{nodes}}. Logins, cron, at and user services are disabled, "
+                "and files are kept."
+            )
             if absent := self.params["absent_nodes"]:
                 self.warnings.append(
                     f"User {name} is not locked yet on {', '.join(absent)}. "
@@ -402,11 +363,16 @@ class Accounts:
                 )
         if Path("/var/lib/systemd/linger", name).exists():  # the user's timers would keep running
             self.change("loginctl", "disable-linger", name)
-        if close_idle_connections(pwd.getpwnam(name).pw_uid):
-            self.warnings.append(
-                f"User {name} is still running a command over SSH on {{nodes}}. "
-                f"To close the connection, run there: sudo pkill -u {name} sshd"
-            )
+
+    def list_locked(self) -> list[str]:
+        entries = self.registry["users"].items()
+        ours = (name for name, entry in entries if entry["cluster"] == self.params["cluster"])
+        return sorted(name for name in ours if self.is_locked(name))
+
+    def is_locked(self, name: str) -> bool:
+        """Return whether we have locked an account, and nobody has replaced it since."""
+        user, entry = find(pwd.getpwnam, name), self.registry["users"][name]
+        return bool(user) and "unlock" in entry and entry["uid"] == user.pw_uid
 
     def lock(self, name: str) -> bool:
         """Lock an account, and return whether it was usable until now."""
@@ -460,7 +426,7 @@ def run_module(params: dict[str, Any]) -> dict[str, Any]:
     except (OSError, ValueError) as exc:
         return {"failed": True, "msg": str(exc)}
     summary = {"notices": accounts.notices, "warnings": accounts.warnings}
-    return {"changed": accounts.changed, "elasticluster_summary": summary}
+    return {"changed": accounts.changed, "locked": accounts.list_locked(), "elasticluster_summary": summary}
 
 
 if __name__ == "__main__":

@@ -22,3 +22,12 @@
     groups: "{{ common_groups }}"
     admins: "{{ common_admins }}"
     absent_nodes: "{{ common_absent_nodes }}"
+  register: common_revoked
+
+- name: End the locked users' jobs and processes # systems.yml repeats this, and reports any failure
+  ansible.builtin.include_tasks:
+    file: end-work.yml
+    apply: {ignore_errors: true} # a scheduler may be down until it is set up
+  vars:
+    common_locked: "{{ common_revoked.locked }}"
+  when: common_revoked.locked | default([]) | length > 0

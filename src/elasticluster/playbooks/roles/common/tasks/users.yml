@@ -65,10 +65,12 @@
     create_homes: "{{ common_creates_homes }}"
     first_id: "{{ common_owners.first_id | default(0) }}"
     absent_nodes: "{{ common_absent_nodes }}"
+  register: common_server_accounts
   when: common_creates_homes
 
 - name: Set up users, groups and administrators
   elasticluster_accounts: *common_accounts
+  register: common_client_accounts
   when: not common_creates_homes
 
 - name: Give the guests a directory that they can only read

@@ -1,0 +1,69 @@
+"""The order in which locked users' jobs are stopped. The end-to-end tests use real schedulers."""
+
+import itertools
+import json
+from types import SimpleNamespace
+
+import pytest
+
+from elasticluster.playbooks.nodelib import Result
+from elasticluster.playbooks.roles.common.files import locked_jobs
+from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Scheduler, stop_jobs
+from elasticluster.playbooks.roles.pbspro.files import lock as pbs
+
+
+class Queue:
+    """A scheduler with one slot, which it fills at once. Commands fail for the jobs in `stuck`."""
+
+    def __init__(self, *owners, stuck=()):
+        self.owners = {str(number): owner for number, owner in enumerate(owners, 1)}
+        self.states, self._stuck = dict.fromkeys(self.owners, "queued"), stuck
+        self.scheduler = Scheduler(self._list_jobs, self._hold, self._cancel, "release")
+
+    def _list_jobs(self):
+        queued = [job for job, state in self.states.items() if state == "queued"]
+        if queued and "running" not in self.states.values():
+            self.states[queued[0]] = "running"
+        live = (job for job, state in self.states.items() if state in ("queued", "running"))
+        return [Job(job, self.owners[job], self.states[job] == "running") for job in live]
+
+    def _change(self, ids, state):
+        self.states.update({job: state for job in ids if job not in self._stuck})
+        return Result(0, "", "", "denied" if {*ids} & {*self._stuck} else "", timed_out=False)
+
+    def _hold(self, ids):
+        return self._change(ids, "held")
+
+    def _cancel(self, ids):
+        return self._change(ids, "cancelled")
+
+
+def test_queued_jobs_are_held_before_a_running_one_frees_its_slot(capsys):
+    queue = Queue("alan", "alan", "ada", "alan")
+    stop_jobs(["alan"], queue.scheduler)
+    assert [*queue.states.values()] == ["cancelled", "held", "running", "held"]
+    cancelled, held = json.loads(capsys.readouterr().out)["elasticluster_summary"]["notices"]
+    assert ("alan: 1." in cancelled, "alan: 2, 4." in held) == (True, True)
+    stop_jobs(["alan"], queue.scheduler)
+    assert not json.loads(capsys.readouterr().out)["changed"]
+
+
+def test_job_that_cannot_be_stopped_is_an_error_and_does_not_protect_the_others(monkeypatch):
+    seconds = itertools.count()
+    monkeypatch.setattr(locked_jobs, "time", SimpleNamespace(monotonic=lambda: next(seconds), sleep=bool))
+    queue = Queue("alan", "alan", stuck=["2"])
+    with pytest.raises(SystemExit, match="jobs 2 of locked users: denied"):
+        stop_jobs(["alan"], queue.scheduler)
+    assert queue.states["1"] == "cancelled"
+
+
+def test_openpbs_holds_whole_arrays_and_cancels_their_running_subjobs(monkeypatch):
+    jobs = {"1[].a": "Bn", "1[1].a": "Rn", "1[2].a": "Qn", "2.a": "Hs", "3.a": "Hu", "4.a": "En"}
+    fields = "Job Id: {}\n    Job_Owner = alan@a\n    job_state = {}\n    Hold_Types = {}\n\n"
+    listing = "".join(fields.format(job, *states) for job, states in jobs.items())
+    monkeypatch.setattr(pbs, "output", lambda *_command, **_options: listing)
+    assert {job.id: job.is_running for job in pbs.list_jobs()} == {
+        "1[].a": False,
+        "1[1].a": True,
+        "2.a": False,
+    }
