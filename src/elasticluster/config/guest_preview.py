@@ -9,8 +9,7 @@ from elasticluster.config.guests import locate_roster
 from elasticluster.config.problems import build_error
 from elasticluster.config.reader import Entry
 from elasticluster.config.template import Template
-from elasticluster.playbooks.roles.common.files.guests import add
-from elasticluster.playbooks.roles.common.files.owners import SYSTEM_NAMES
+from elasticluster.playbooks.roles.common.files.guests import name_accounts
 from elasticluster.setup.accounts import read_gids, read_users
 from elasticluster.setup.guests import (
     COLUMNS,
@@ -55,20 +54,13 @@ def preview_guests(template: Template, variables: Mapping[str, Entry]) -> GuestP
 
 def _name_accounts(people: list[Person], template: Template) -> list[Person]:
     """Number the names that are taken, with the code that does so on the cluster."""
-    taken = {*SYSTEM_NAMES.split(), *(kind.spec.image_user for kind in template.kinds.values())}
+    taken = {kind.spec.image_user for kind in template.kinds.values()}
     for variables in template.setup.args.get("environment_vars", {}).values():
         taken |= {*read_users(variables), *read_gids(variables)}
-
-    def allocate(name: str, _person: object) -> int | None:
-        if name in taken:
-            return None
-        taken.add(name)
-        return len(taken)
-
     entries = [list_details(person) for person in people]
     names = {
         tuple(value for key, value in entry.items() if key != "uid"): name
-        for name, entry in add(entries, allocate)
+        for name, entry in name_accounts(entries, taken)
     }
     named = (
         replace(person, user=names[tuple(entry.values())])

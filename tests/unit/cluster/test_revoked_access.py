@@ -41,6 +41,18 @@ ADA, ALAN = "Ada King,ada@example.org,73451", "Alan Kay,alan@example.org,28816"
             format_roster("Ada King,new@example.org,73451"),
             format_roster(ADA),
         ),
+        (  # a stranger has Ada's ID
+            "common_guests",
+            format_roster(ADA, ALAN),
+            format_roster("Eve Moore,eve@example.org,73451", ALAN),
+            format_roster(ALAN),
+        ),
+        (  # setup recognizes Ada by her name
+            "common_guests",
+            format_roster("Ada King,,", "Alan Kay,,"),
+            format_roster(ADA),
+            format_roster("Ada King,,"),
+        ),
         ("common_ssh_password_auth", "yes", "no", "no"),
         ("common_ssh_password_auth", "no", "yes", "no"),
         ("ssh_password_auth", "yes", "no", "no"),

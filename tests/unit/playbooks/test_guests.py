@@ -3,6 +3,7 @@
 import io
 import json
 import os
+import re
 import shutil
 
 import pytest
@@ -57,6 +58,116 @@ def test_count_can_grow_and_shrink(assign):
     assert [*two] == ["guest01", "guest02"]
     assert assign(120).items() > two.items()
     assert assign(2) == two
+
+
+@pytest.fixture
+def teach(assign, home):
+    """Return a function that sets up numbered guests, who each add a line to their notes."""
+
+    def run(cluster, name="", value=2):
+        accounts = assign(value, cluster, **{"class": name})
+        for account, uid in accounts.items():
+            if not (home / account).exists():
+                (home / account).mkdir()
+                os.chown(home / account, uid, uid)
+            assert (home / account).stat().st_uid == uid
+            with (home / account / "notes").open("a") as file:
+                print(cluster, file=file)
+        return {account: (home / account / "notes").read_text().split() for account in accounts}
+
+    return run
+
+
+def read_suggested_class(output):
+    return re.search("global_var_common_class=([^`]+)", output)[1]
+
+
+@pytest.mark.requires("root")
+@pytest.mark.parametrize("value", [2, "[team1, team2]", ["Username", "student01", "student02"]])
+@pytest.mark.parametrize("names", [("", ""), ("spring", "fall"), ("spring", ""), ("", "fall")])
+def test_numbered_guests_of_a_new_class_get_their_names_but_not_the_previous_homes(teach, home, value, names):
+    accounts = teach("first", names[0], value)
+    assert teach("second", names[1], value) == {name: ["second"] for name in accounts}
+    assert teach("second", names[1], value) == {name: ["second"] * 2 for name in accounts}
+    assert all((home / f"former-{name}/notes").read_text() == "first\n" for name in accounts)
+
+
+@pytest.mark.requires("root")
+def test_named_class_keeps_its_homes_from_cluster_to_cluster(teach):
+    teach("first")
+    teach("first", "spring")  # a running class gets its name
+    assert teach("second", "spring")["guest01"] == ["first", "first", "second"]
+    teach("third", "fall")
+    assert teach("fourth", "spring")["guest01"] == ["first", "first", "second", "fourth"]
+    assert teach("fifth", "fall")["guest01"] == ["third", "fifth"]
+
+
+@pytest.mark.requires("root")
+def test_advice_to_name_the_previous_class_gives_its_guests_their_homes_back(teach, assign):
+    teach("first")
+    teach("second")
+    name = read_suggested_class(assign.output)
+    assert teach("second", name) == {"guest01-2": ["first", "second"], "guest02-2": ["first", "second"]}
+    assert [*guests.list_accounts("second")["former"]] == ["guest01", "guest02"]
+
+
+@pytest.mark.requires("root")
+def test_interrupted_move_of_the_previous_homes_is_completed(teach, home):
+    teach("first", "spring")
+    (home / "guest01").rename(home / "former-guest01")
+    assert teach("second") == {"guest01": ["second"], "guest02": ["second"]}
+    assert teach("third", "spring")["guest01"] == ["first", "third"]
+
+
+@pytest.mark.requires("root")
+def test_numbered_guest_does_not_adopt_a_home_whose_class_is_unknown(teach, home):
+    teach("first")
+    shutil.rmtree(home / guests.DIRECTORY)
+    assert teach("second") == {"guest01-2": ["second"], "guest02-2": ["second"]}
+
+
+@pytest.mark.requires("root")
+def test_previous_home_stays_with_an_account_that_an_existing_host_has_kept(teach, home, monkeypatch):
+    teach("first", value=1)
+    monkeypatch.setattr(guests, "list_users", lambda: {"guest01": 20001})
+    assert teach("second", value=1) == {"guest01-2": ["second"]}
+    assert (home / "guest01/notes").read_text() == "first\n"
+
+
+def test_class_ends_with_its_last_guest_or_with_its_name(assign):
+    first = assign(1)
+    assign(0)
+    assert assign(1) == {"guest01-2": 20002}
+    name = read_suggested_class(assign.output)
+    assert assign(1, **{"class": name}) == first
+    assign(1, "second", **{"class": "spring"})
+    request = {"guests": convert_guests(1), "class": "fall"}
+    assert guests.revoke("second", request)["guests"]["current"] == {}
+
+
+def test_student_whose_user_name_is_a_number_does_not_get_the_previous_classes_account(assign):
+    (uid,) = assign(1).values()
+    assert uid not in assign([HEADER, "guest01,Ada King,ada@a.example,"], "second").values()
+
+
+def test_running_class_from_2_2_keeps_its_numbered_accounts(assign):
+    entries = {"guest01": {"login": "guest01", "uid": 20007, "active": True, "cluster": "first"}}
+    assign(0)
+    guests.save(guests.PEOPLE, entries, 0o600)
+    assert assign(1) == {"guest01": 20007}
+
+
+def test_student_who_drops_the_course_is_locked(assign):
+    rows = ["Name,Email,Status", "Ada King,ada@a.example,Enrolled", "Alan Kay,alan@a.example,Enrolled"]
+    assign(rows)
+    assert [*assign([*rows[:2], rows[2].replace("Enrolled", "Dropped")])] == ["ada"]
+    assert [*guests.list_accounts("first")["former"]] == ["alan"]
+
+
+def test_ambiguous_row_does_not_keep_other_guests_from_being_locked(assign):
+    assign(["Wei Li,a@a.example", "Wei Li,b@a.example", "Ada King,ada@a.example"])
+    request = {"guests": convert_guests("[Wei Li]")}
+    assert [*guests.revoke("first", request)["guests"]["former"]] == ["ada"]
 
 
 def test_colliding_names_keep_their_accounts_through_edits(assign):

@@ -7,14 +7,14 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from elasticluster.model import Bucket, Json, NodeStorage
+from elasticluster.playbooks.roles.common.files.guests import name_accounts
+from elasticluster.playbooks.roles.common.files.matching import SKIPPED, Matcher
 from elasticluster.setup.formats import is_template
 from elasticluster.setup.guests import GUESTS
 from elasticluster.setup.variables import convert_value
 
 ACCOUNT_VARIABLES = ("common_users", "common_admins", "common_user_keys", "common_groups", GUESTS)
 """The variables that refer to each other's names, and on which all nodes must agree."""
-
-_GUEST_IDENTIFIERS = ("login", "email", "id")
 
 
 def _keep_listed(old: Json, new: Json) -> Json:
@@ -47,16 +47,13 @@ def _keep_members(old: Json, new: Json) -> Json:
 
 
 def _keep_guests(old: Json, new: Json) -> Json:
-    """Keep a guest who shares an identifier with a new entry, or whose name and account are unchanged."""
-
-    def identify(guest: Mapping[str, str]) -> set[tuple[str, ...]]:
-        if "user" not in guest:  # a row that the roster skips
-            return {*guest.items()}
-        name = guest["user"], guest.get("name", ""), guest.get("email", "")
-        return {name, *((key, guest[key]) for key in _GUEST_IDENTIFIERS if key in guest)}
-
-    listed = {identifier for guest in new for identifier in identify(guest)}
-    return [guest for guest in old if identify(guest) & listed]
+    """Keep the guests whose accounts setup would keep, and the skipped rows that are still listed."""
+    people = [{**guest, "row": row} for row, guest in enumerate(old) if SKIPPED not in guest]
+    entries = {name: {**entry, "active": True, "cluster": ""} for name, entry in name_accounts(people)}
+    matcher = Matcher(entries, cluster="")
+    known, _ = matcher.match(new)
+    rows = {entries[name]["row"] for name in (*known, *matcher.held)}
+    return [guest for row, guest in enumerate(old) if row in rows or guest in new]
 
 
 def _keep_mounts(old: Json, new: Json) -> Json:

@@ -3,6 +3,7 @@ common_packages: []
 common_users: {}
 common_guests: null
 common_guest_columns: {}
+common_class: ""
 common_user_keys: {}
 common_user_memory: ""
 common_user_processes: ""

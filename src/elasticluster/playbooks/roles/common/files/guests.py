@@ -19,14 +19,28 @@ import itertools
 import json
 import os
 import pwd
+import secrets
 import sys
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
 from elasticluster.playbooks.nodelib import report
-from elasticluster.playbooks.roles.common.files.matching import Entry, Matcher, guess_owners, has_details
+from elasticluster.playbooks.roles.common.files.classes import (
+    Handover,
+    add_number,
+    choose_class,
+    get_class,
+    list_class_warnings,
+)
+from elasticluster.playbooks.roles.common.files.matching import (
+    Entry,
+    Matcher,
+    guess_owners,
+    has_details,
+    is_numbered,
+)
 from elasticluster.playbooks.roles.common.files.owners import (
     FIRST_GUEST_UID,
     SYSTEM_NAMES,
@@ -163,7 +177,10 @@ def find_reused_uids(earlier: dict[str, Entry], entries: dict[str, Entry]) -> It
     holders = {entry["uid"]: (name, entry) for name, entry in entries.items()}
     for old in earlier.values():
         name, new = holders.get(old["uid"], ("", old))
-        if new["cluster"] != old["cluster"] and describe(new) != describe(old):
+        is_other_number = is_numbered(old) and get_class(new) != get_class(old)
+        is_other = is_other_number or describe(new) != describe(old)
+        is_same_account = "key" in old and old["key"] == new.get("key")
+        if new["cluster"] != old["cluster"] and is_other and not is_same_account:
             yield f"{describe(old)} (now {name})"
 
 
@@ -227,7 +244,10 @@ class Allocator:
         # A name that is only derived from an address or a full name matches a directory by chance.
         has_only_name = not ("email" in person or "id" in person)
         is_named = name == person.get("login") or (has_only_name and name == person.get("name", "").lower())
-        if uid and (self._owns_other_home(uid, name) or not (is_named or self._owners.get(name) == person)):
+        is_theirs = is_named or self._owners.get(name) == person
+        if is_numbered(person):  # it may be an earlier class's, unless its account is in use here
+            is_theirs = name in self._local
+        if uid and (self._owns_other_home(uid, name) or not is_theirs):
             self.withheld.append(name)
             return None
         if uid:
@@ -250,10 +270,6 @@ class Allocator:
         return home.uid if is_guest or not (holder or name in self._local) else None
 
 
-def add_number(name: str, number: int) -> str:
-    return f"{name}-{number}" if name[-1].isdigit() else f"{name}{number}"
-
-
 def add(people: list[Entry], allocate: Callable[[str, Entry], int | None]) -> Iterator[tuple[str, Entry]]:
     """Yield an account for each person. The result does not depend on the roster's order."""
     people = sorted(people, key=lambda person: ("login" not in person, json.dumps(person, sort_keys=True)))
@@ -267,6 +283,19 @@ def add(people: list[Entry], allocate: Callable[[str, Entry], int | None]) -> It
                 waiting.append(person)
         if not (people := waiting):
             return
+
+
+def name_accounts(people: list[Entry], taken: Iterable[str] = ()) -> Iterator[tuple[str, Entry]]:
+    """Yield each person with the name of the account that they would get on a new cluster."""
+    used = {*SYSTEM_NAMES.split(), *taken}
+
+    def allocate(name: str, _person: Entry) -> int | None:
+        if name in used:
+            return None
+        used.add(name)
+        return len(used)
+
+    return add(people, allocate)
 
 
 def rename_displaced(entries: dict[str, Entry], cluster: str, taken: Container[str]) -> dict[str, str]:
@@ -325,18 +354,18 @@ def describe(person: Entry) -> str:
     return " ".join(person[key] for key in ("name", "email") if key in person) or "another guest"
 
 
-def list_match_warnings(
-    matcher: Matcher, entries: dict[str, Entry], known: dict[str, Entry], added: dict[str, Entry]
-) -> Iterator[str]:
-    """Yield a warning for each person who may have got the wrong account."""
-    yield from matcher.held.values()
-    unmatched = [name for name in entries if name not in known and has_details(entries[name])]
+def list_advice(matcher: Matcher, unmatched: list[str], added: dict[str, Entry]) -> Iterator[str]:
+    """Yield a warning for each person with a new account who may own one of the `unmatched` ones."""
     for name, person in added.items():
         if advice := matcher.advise(person, unmatched):
             yield (
                 f"{person.get('name') or person.get('email', 'A guest')} has the new account {name}, because "
                 f"their details differ from those of {advice[0]}. If this is the same person, {advice[1]}."
             )
+
+
+def list_doubts(matcher: Matcher, entries: dict[str, Entry], known: dict[str, Entry]) -> Iterator[str]:
+    """Yield a warning for each person who may have got someone else's account."""
     for name, person in known.items():
         if matcher.is_doubtful(person, name):
             yield (
@@ -368,8 +397,9 @@ def revoke(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     entries, guests = load(PEOPLE), list_accounts(cluster)
     if not (entries and guests):
         return {"changed": False}
+    label = choose_class(entries, cluster, request.get("class", ""))
     matcher = Matcher(entries, cluster)
-    known, _ = matcher.match(read_people(request))
+    known, _ = matcher.match([{**person, "class": label} for person in read_people(request)])
     removed = guests["current"].keys() - known.keys() - matcher.held.keys()
     guests["former"].update({name: guests["current"].pop(name) for name in removed})
     return {"changed": save(ACCOUNTS, {"cluster": cluster, "guests": guests}, 0o644), "guests": guests}
@@ -378,33 +408,43 @@ def revoke(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
 def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     people = read_people(request)
     volumes = [*map(Path, request.get("volumes", ()))]
-    survey = Survey(HOME, [*map(str, volumes), *request.get("mounts", ())])
+    mount_points = [*map(str, volumes), *request.get("mounts", ())]
+    survey = Survey(HOME, mount_points)
     entries, warnings = load_entries([volume for volume in volumes if volume != HOME], survey)
     if not entries:
         entries, recovered = recover_entries(cluster, people, request, survey)
         warnings += recovered
     check_others(entries, request["users"])
-    taken = {*survey.homes, *request["users"], *request["groups"], *list_groups()}
-    renamed = rename_displaced(entries, cluster, taken)
-    matcher = Matcher(entries, cluster)
-    known, new = matcher.match(people)
-    allocator = Allocator(entries, new, request, survey)
+    taken = {*request["users"], *request["groups"], *list_groups()}
+    renamed = rename_displaced(entries, cluster, {*taken, *survey.homes})
+    class_name = choose_class(entries, cluster, request.get("class", ""))
+    matcher = Matcher({**entries}, cluster)
+    known, new = matcher.match([{**person, "class": class_name} for person in people])
+    if matcher.ambiguous:
+        sys.exit(f"common_guests: {matcher.held[matcher.ambiguous[0]]}")
+    doubts = [*list_doubts(matcher, entries, known)]
+    unmatched = [name for name in entries if name not in known and has_details(entries[name])]
+    handover = Handover(entries, HOME, survey.homes, {*taken, *list_users()})
+    known = handover.apply(cluster, known, new)
+    allocator = Allocator(entries, new, request, Survey(HOME, mount_points) if handover.moved else survey)
     added = dict(add(new, allocator.allocate))
     notices = [
         f"The name {person['user']} is taken, so {person.get('name') or person.get('email', 'the guest')} "
         f"has the account {name}."
         for name, person in added.items()
-        if name != person["user"]
+        if name != person["user"] and not is_numbered(entries.get(person["user"], {}))
     ]
     returning = {name: known[name] for name in sorted(known) if entries[name]["cluster"] != cluster}
     if names := join([*returning]):
         notices.append(f"These guests keep their accounts and files from an earlier cluster: {names}.")
     warnings += list_return_warnings(returning, renamed, request["users"])
-    warnings += [*list_match_warnings(matcher, entries, known, added), *list_home_warnings(allocator, added)]
+    warnings += [*matcher.held.values(), *list_advice(matcher, unmatched, added), *doubts]
+    warnings += [*list_home_warnings(allocator, added), *list_class_warnings(entries, added)]
     for name, entry in entries.items():
         entry["active"] = name in matcher.held
     for name, person in {**known, **added}.items():
         entries[name] = {
+            "key": secrets.token_hex(8),
             **entries.get(name, {}),
             **select_details(person),
             "active": True,

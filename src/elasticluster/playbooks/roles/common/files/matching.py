@@ -1,5 +1,5 @@
 # ruff: noqa: INP001 - runs on nodes
-"""Decide which people in a roster already have an account.
+"""Decide which people already have an account. Setup, failed edits and restores all use `Matcher`.
 
 In doubt, a person gets a new account. That can be undone, whereas showing them someone's files cannot.
 """
@@ -9,7 +9,6 @@ from __future__ import annotations
 import functools
 import hashlib
 import re
-import sys
 import unicodedata
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
@@ -21,6 +20,7 @@ IDENTIFIERS = ("login", "email", "id")
 SKIPPED = "skipped"  # the only key of a row that creates no account; it has the digests of the row's details
 ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for Windows-1252
 SIMILARITY = 0.8  # "Jon" resembles "John", but "Jane" does not
+NUMBERED_RE = re.compile(r"(?i)(guest|student|user|participant|train(ee|ing)?|seat|team|group)[ _-]?\d{1,4}")
 
 
 def simplify(name: str) -> str:
@@ -67,9 +67,25 @@ def share_identifier(person: Entry, entry: Entry) -> bool:
     return any(key in person and person[key] == entry.get(key) for key in IDENTIFIERS)
 
 
+def has_same_key(person: Entry, entry: Entry) -> bool:
+    return "key" in person and person["key"] == entry.get("key")
+
+
 def has_details(entry: Entry) -> bool:
     """Return whether anything is known of an account's owner. A recovered account may have no details."""
     return any(key in entry for key in ("name", *IDENTIFIERS))
+
+
+def is_numbered(entry: Entry) -> bool:
+    """Return whether the only details are names such as ``guest01``, which every class uses again."""
+    details = [entry[key] for key in ("name", *IDENTIFIERS) if key in entry]
+    return bool(details) and all(map(NUMBERED_RE.fullmatch, details))
+
+
+def is_in_other_class(person: Entry, entry: Entry) -> bool:
+    """Return whether two numbers, or a number and a person, are from different classes."""
+    is_number = is_numbered(person) or is_numbered(entry)
+    return is_number and person.get("class") != entry.get("class")
 
 
 def guess_owners(people: list[Entry], names: Iterable[str]) -> dict[str, Entry]:
@@ -92,12 +108,17 @@ def guess_owners(people: list[Entry], names: Iterable[str]) -> dict[str, Entry]:
 class Matcher:
     """Compares people with `entries`, which has the stored details of each account's owner.
 
+    Besides a roster's details, people and entries may have the name of their ``class``. Those who have been
+    given an account also have its ``key``, which is unique and outlasts every correction of the details.
+
     Attributes:
         held: after `match`, the accounts that stay as they are without one owner in the roster, and why.
+        ambiguous: those of them for which the roster has to be corrected.
     """
 
     def __init__(self, entries: dict[str, Entry], cluster: str) -> None:
         self.held: dict[str, str] = {}
+        self.ambiguous: list[str] = []
         self._entries = entries
         self._words = {name: simplify(entry.get("name", "")) for name, entry in entries.items()}
         self._current = {name for name in entries if entries[name]["active"]}
@@ -110,7 +131,7 @@ class Matcher:
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
         for is_same in self._list_tests(people):
             free = [name for name in self._entries if name not in known and name not in self.held]
-            found = [(person, [name for name in free if is_same(person, name)]) for person in left]
+            found = [(person, self._select(person, free, is_same)) for person in left]
             for person, names in found:
                 best = [name for name in names if name in self._current] or names
                 best = [name for name in best if share_identifier(person, self._entries[name])] or best
@@ -121,16 +142,26 @@ class Matcher:
                         "`Username` column for the one who keeps it, and run `setup` again."
                     )
                 elif best[1:] or (best and best[0] in known):
-                    sys.exit(
-                        f"common_guests: cannot tell who owns the account {' or '.join(best)}: add a column "
-                        "`Username` to the roster, and enter the account of "
-                        + person.get("name", person["user"])
+                    problem = (
+                        f"cannot tell who owns the account {' or '.join(best)}: add a column `Username` to "
+                        f"the roster, and enter the account of {person.get('name', person['user'])}"
                     )
+                    self.held.update(dict.fromkeys(best, problem))
+                    self.ambiguous += best
                 else:
                     known.update(dict.fromkeys(best, person))
             left = [person for person, names in found if not names]
         self._hold_skipped(known, [{*row[SKIPPED].split()} for row in rows if SKIPPED in row])
-        return known, left
+        return {name: known[name] for name in known if name not in self.held}, left
+
+    def _select(self, person: Entry, names: list[str], is_same: Callable[[Entry, str], bool]) -> list[str]:
+        """Return the accounts that pass a test, and are not those of another class's numbered guests."""
+        found = ((name, self._entries[name]) for name in names if is_same(person, name))
+        return [
+            name
+            for name, entry in found
+            if has_same_key(person, entry) or not is_in_other_class(person, entry)
+        ]
 
     def _is_shared(self, name: str, found: list[tuple[Entry, list[str]]]) -> bool:
         """Return whether an account is that of namesakes whom an earlier release took for one person."""
@@ -161,6 +192,7 @@ class Matcher:
 
     def advise(self, person: Entry, unmatched: list[str]) -> tuple[str, str] | None:
         """Return an unmatched account that may be a new person's after all, and how to get it back."""
+        unmatched = [name for name in unmatched if not is_in_other_class(person, self._entries[name])]
         for name in unmatched:
             if person.get("login") == name or share_identifier(person, self._entries[name]):
                 return name, (
@@ -184,7 +216,9 @@ class Matcher:
                 and self._is_plausible(person, name)
             )
 
-        # This comes first, because the address in a student's entry may be a classmate's.
+        if any("key" in person for person in people):
+            yield lambda person, name: has_same_key(person, entries[name])
+        # Among the details, this comes first, because the address in a student's entry may be a classmate's.
         yield lambda person, name: name in current and "name" in person and is_reread(person, entries[name])
         yield has_same("login")
         # Someone who got a second account after a change of address can ask for the first, if it is free.

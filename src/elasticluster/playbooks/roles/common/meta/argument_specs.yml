@@ -31,7 +31,14 @@ argument_specs:
         description:
           - >-
             The roster's columns, by heading or number, such as C({name: Student, email: 3}). The keys are C(name), C(first_name),
-            C(last_name), C(email), C(username) and C(id). The others are detected.
+            C(last_name), C(email), C(username), C(id) and C(status). The others are detected.
+      common_class:
+        type: str
+        default: ""
+        description:
+          - >-
+            A name for the class, such as C(physics-2027). Numbered guests get an earlier cluster's home directories only if its
+            class had the same name. Change it for each new class.
       common_user_memory:
         type: str
         default: ""

@@ -5,7 +5,7 @@
   elasticluster_script:
     name: guests.py
     args: [revoke, "{{ elasticluster.uuid }}"]
-    stdin: "{{ {'guests': common_guests or []} | to_json }}"
+    stdin: "{{ {'guests': common_guests or [], 'class': common_class} | to_json }}"
     json: true
   register: common_remaining
   failed_when: false

@@ -33,6 +33,7 @@
   vars:
     common_guest_request:
       guests: "{{ common_guests or [] }}"
+      class: "{{ common_class }}"
       is_enabled: "{{ common_guests is not none }}"
       is_setup: "{{ common_is_new }}"
       login: "{{ elasticluster.nodes[inventory_hostname].image_user }}"
