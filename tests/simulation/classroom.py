@@ -1,4 +1,4 @@
-"""A changing roster in a random sequence, across replaced frontends and new clusters.
+"""A changing roster in a random sequence, across replaced frontends, new clusters and restores.
 
 A sequence creates `Classroom`, and adds `TURNS` to its own. The roster is parsed and assigned by the
 product's code. The judge knows only who wrote each file, and which account the handout gives each student.
@@ -11,11 +11,13 @@ from dataclasses import dataclass
 
 from tests.support.playbooks.accounts import Node
 
+from elasticluster._node.backup.accounts import Owners, describe_accounts
 from elasticluster.playbooks.roles.common.files import guests, owners
-from elasticluster.setup.guests import format_people
+from elasticluster.setup.guests import convert_guests, format_people
 from elasticluster.setup.roster import parse_roster
 
 TURNS = ["teach_class"]
+STATUSES = ["Dropped", "Withdrawn", "Waitlisted"]
 STEPS = 12
 LAYOUTS = [("Email",), ("Username", "Email"), ("Email", "ID"), ("Username", "Email", "ID")]
 MAILBOXES = ["ada", "kim", "wei"]  # few, so that students and colleagues want the same account names
@@ -38,12 +40,16 @@ class Classroom:
             self._begin()
         edits = [self._join, self._leave, self._return, self._change_detail, self._replace_student]
         others = [self._add_colleague, self._replace_frontend, self._start_new_cluster]
+        edits += [self._drop_course]
+        others += [self._begin_workshop, self._add_seat]
         for _ in range(STEPS):
             # Some events share a setup, but a student changes at most one detail between two.
             for event in self._random.sample(edits + others, self._random.randint(1, 3)):
                 self._sequence.note(f"# class: {event.__name__.strip('_')}")
                 event()
             self._set_up()
+            if self._sequence.chance(0.3):
+                self._random.choice([self._back_up, self._restore])()
 
     def _begin(self):
         world = self._sequence.world
@@ -54,6 +60,10 @@ class Classroom:
         self._students, self._former = [], []
         self._people = {}  # by the name of their account on this frontend
         self._authors = {}  # of each surviving file
+        self._statuses = {}  # of the former students who are still in the roster
+        self._class = self._random.choice(["", "spring"])
+        self._seats = [Person({})]  # the numbered guests, who share the cluster with the students
+        self._backup = None
         self._sequence.note(f"# class: /home is on a volume: {self._keeps_home}")
         for _ in range(3):
             self._join()
@@ -77,11 +87,26 @@ class Classroom:
         if self._students[1:]:
             self._former.append(self._students.pop(self._random.randrange(len(self._students))))
 
+    def _drop_course(self):
+        if self._students[1:]:
+            self._leave()
+            self._statuses[self._former[-1]] = self._random.choice(STATUSES)
+
+    def _add_seat(self):
+        self._seats.append(Person({}))
+
+    def _begin_workshop(self):
+        """Other people take the numbered accounts on a new cluster."""
+        self._start_new_cluster()
+        self._class = self._random.choice(["", f"workshop-{next(self._numbers)}"])
+        self._seats = [Person({}) for _ in self._seats]
+
     def _return(self):
         taken = {student.details[column] for student in self._students for column in self._identifiers}
         if candidates := [person for person in self._former if taken.isdisjoint(person.details.values())]:
             self._students.append(self._random.choice(candidates))
             self._former.remove(self._students[-1])
+            self._statuses.pop(self._students[-1], None)
 
     def _change_detail(self):
         """Correct a student's name, or replace an identifier that is not their only one."""
@@ -119,35 +144,77 @@ class Classroom:
 
     def _start_new_cluster(self):
         self._replace_frontend()
-        self._cluster = f"cluster-{next(self._numbers)}"
+        self._cluster = f"{next(self._numbers)}-cluster"
+        if not self._class:
+            self._seats = [Person({}) for _ in self._seats]
+
+    # Backups, and their judge
+
+    def _back_up(self):
+        self._sequence.note("# class: back up")
+        authors = {self._node.file_owners[path][0]: person for path, person in self._authors.items()}
+        self._backup = json.loads(json.dumps(describe_accounts("debian"))), authors
+
+    def _restore(self):
+        """Check whom the files in the backup would belong to. Colleagues are known only by name."""
+        if not self._backup:
+            return
+        self._sequence.note("# class: restore")
+        manifest, authors = self._backup
+        users = Owners(manifest, describe_accounts("debian")).users
+        people = {self._node.users[name].pw_uid: person for name, person in self._people.items()}
+        for uid, author in authors.items():
+            owner = people.get(users.translate(uid))
+            is_colleague = uid < owners.FIRST_GUEST_UID and users.translate(uid) < owners.FIRST_GUEST_UID
+            assert owner in (author, None) or is_colleague, f"a restore gives files to another person: {uid}"
+            if author in (*self._students, *self._seats):
+                assert owner is author, f"a restore withholds someone's files: {uid}"
 
     # Setup, and its judge
 
     def _set_up(self):
         """Do what the role does. Only the creation of the assigned accounts is simulated."""
         node = self._node
-        rows = [",".join(student.details.values()) for student in self._students]
+        statuses = dict.fromkeys(self._students, "Enrolled") | self._statuses
+        rows = [",".join([*person.details.values(), status]) for person, status in statuses.items()]
         self._random.shuffle(rows)
-        roster = "\n".join([",".join(["Name", *self._identifiers]), *rows])
+        roster = "\n".join([",".join(["Name", *self._identifiers, "Status"]), *rows])
         self._sequence.note(roster)
-        request = {"login": "root", "users": {}, "former_users": {}, "groups": {}}
+        request = {"login": "root", "users": {}, "former_users": {}, "groups": {}, "class": self._class}
         request["guests"] = json.loads(format_people(parse_roster(roster).people))
+        request["guests"] += convert_guests(len(self._seats))
         request["volumes"] = [str(node.data), *[str(node.home)] * self._keeps_home]
         (node.home / guests.DIRECTORY).mkdir(exist_ok=True)
+        homes = {home.stat().st_ino: home for home in node.home.iterdir()}
         try:
             self._sequence.note(str(guests.assign(self._cluster, request)))
         except SystemExit as error:
             raise AssertionError(f"a valid roster is rejected: {error}") from None
+        self._follow_moved_homes(homes)
         accounts = guests.list_accounts(self._cluster)
         for name, uid in (accounts["former"] | accounts["current"]).items():
             self._create_account(name, uid)
         owners.reserve(node.survey(), {"reserve": None, "has_custom_setup": False})
         self._is_set_up = True
         entries = guests.load(guests.PEOPLE)
-        handout = {entries[name]["email"]: name for name in accounts["current"]}
+        handout = {entries[name].get("email") or entries[name]["login"]: name for name in accounts["current"]}
+        for number, seat in enumerate(self._seats, 1):
+            self._log_in(handout.pop(f"guest{number:02}"), seat)
         assert handout.keys() == {one.details["Email"] for one in self._students}, "the handout is wrong"
         for student in self._students:
             self._log_in(handout[student.details["Email"]], student)
+
+    def _follow_moved_homes(self, paths):
+        """The node and the judge know files by their paths. `paths` has the homes' earlier ones, by inode."""
+        node = self._node
+        moved = {paths.get(home.stat().st_ino): home for home in node.home.iterdir()}
+        assert {*paths.values()} <= moved.keys(), "a home directory is gone"
+        self._authors = {moved.get(path, path): person for path, person in self._authors.items()}
+        node.file_owners = {
+            moved.get(path, path): ids
+            for path, ids in node.file_owners.items()
+            if path in moved or node.home not in path.parents
+        }
 
     def _create_account(self, name, uid):
         for user in [*self._node.users.values()]:

@@ -67,6 +67,8 @@ def describe(login, **users):
     pairs = {name: value if isinstance(value, tuple) else (value, "") for name, value in users.items()}
     return {
         "login": login,
+        "members": {},
+        "guest_uids": [],
         "groups": {name: uid for name, (uid, _) in pairs.items()},
         "users": {
             name: {
@@ -74,6 +76,7 @@ def describe(login, **users):
                 "gid": uid,
                 "home": f"/home/{name}",
                 "person": {"email": email} if email else {},
+                "is_placeholder": False,
             }
             for name, (uid, email) in pairs.items()
         },

@@ -5,6 +5,7 @@ import itertools
 import pwd
 from types import SimpleNamespace
 
+from elasticluster._node.backup import accounts
 from elasticluster.playbooks.roles.common.files import guests, owners
 from elasticluster.playbooks.software.roles.jupyterhub.files import passwords
 
@@ -34,6 +35,8 @@ class Node:
             patch.setattr(owners, name, value)
         patch.setattr(guests, "HOME", self.home)
         patch.setattr(passwords, "pwd", users)
+        for name, value in {"HOME": self.home, "pwd": users, "grp": groups}.items():
+            patch.setattr(accounts, name, value)
 
     def reinstall(self):
         self.users, self.groups = {}, {}
@@ -47,8 +50,8 @@ class Node:
         if has_group:
             self.add_group(name, uid)
 
-    def add_group(self, name, gid):
-        self.groups[name] = grp.struct_group((name, "x", gid, []))
+    def add_group(self, name, gid, members=()):
+        self.groups[name] = grp.struct_group((name, "x", gid, [*members]))
 
     def delete_user(self, name):
         del self.users[name]

@@ -11,12 +11,14 @@ import stat
 import struct
 from collections.abc import Collection, Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 from elasticluster._node.backup.accounts import Owners
 
 SKELETON = Path("/etc/skel")
 _ACLS = ("system.posix_acl_access", "system.posix_acl_default")
 _ACL_ENTRY, _ACL_HEADER_SIZE, _NAMED_USER, _NAMED_GROUP = "<HHI", 4, 0x02, 0x08  # <linux/posix_acl.h>
+_OWNING_GROUP, _EXECUTE = 0x04, 0o1
 _BLOCK_SIZE = 2**20
 
 
@@ -101,8 +103,65 @@ def _has_same_contents(source: Path, directory: int, name: str) -> bool:
         return all(block == existing.read(_BLOCK_SIZE) for block in blocks)
 
 
+class _Audience(NamedTuple):
+    """Those who may enter a directory, besides root.
+
+    Attributes:
+        has_others: whether that includes the people who are neither named nor in a named group.
+        has_exceptions: whether a named user or group may not.
+    """
+
+    users: frozenset[int]
+    groups: frozenset[int]
+    has_others: bool
+    has_exceptions: bool
+
+    def includes(self, other: _Audience) -> bool:
+        if self == other or (self.has_others and not self.has_exceptions):
+            return True
+        return not other.has_others and other.users <= self.users and other.groups <= self.groups
+
+
+def _read_audience(directory: Path | int) -> _Audience:
+    status, acl = os.stat(directory), _read_acls(directory).get(_ACLS[0], b"")  # noqa: PTH116
+    entries = [*struct.iter_unpack(_ACL_ENTRY, acl[_ACL_HEADER_SIZE:])] or [(_OWNING_GROUP, _EXECUTE, 0)]
+    users, groups, has_exceptions = {status.st_uid}, set(), False
+    for tag, permissions, number in entries:
+        if tag not in (_NAMED_USER, _NAMED_GROUP, _OWNING_GROUP):
+            continue
+        if not (permissions & _EXECUTE and status.st_mode & stat.S_IXGRP):  # the latter is an ACL's mask
+            has_exceptions = True
+        elif tag == _NAMED_USER:
+            users.add(number)
+        else:
+            groups.add(number if tag == _NAMED_GROUP else status.st_gid)
+    has_others = bool(status.st_mode & stat.S_IXOTH)
+    return _Audience(frozenset(users - {0}), frozenset(groups - {0}), has_others, has_exceptions)
+
+
+class _Shelter(NamedTuple):
+    """The audiences of the directories above a file, in the backup and now."""
+
+    before: tuple[_Audience, ...] = ()
+    now: tuple[_Audience, ...] = ()
+
+    def enter(self, source: Path, directory: int) -> _Shelter:
+        return _Shelter((*self.before, _read_audience(source)), (*self.now, _read_audience(directory)))
+
+    def restrict(self, source: Path) -> None:
+        """Take from a restored file the permissions that only its directories had kept from being used."""
+        lost = [old for old in self.before if not any(map(old.includes, self.now))]
+        status = source.lstat()
+        if not lost or stat.S_ISLNK(status.st_mode):
+            return
+        keeps_group = all(status.st_gid in old.groups for old in lost) and _ACLS[0] not in _read_acls(source)
+        source.chmod(stat.S_IMODE(status.st_mode) & ~(0o007 if keeps_group else 0o077))
+
+
 class Merge:
     """Moves a restored tree into place, and counts the outcomes.
+
+    No file becomes readable by more people than in the backup, even if its directory now admits more.
 
     Args:
         wanted: the paths that the user has asked for. The directories above them are left as they are.
@@ -126,25 +185,28 @@ class Merge:
         self._wanted, self._protected, self._skipped = {*wanted}, {*protected}, {*skipped}
         self._overwrite = overwrite
 
-    def move_contents(self, source: Path, directory: int, path: Path) -> None:
+    def move_contents(self, source: Path, directory: int, path: Path, above: _Shelter | None = None) -> None:
         """Move the entries of `source` into an open directory, whose path is `path`."""
+        shelter = (above or _Shelter()).enter(source, directory)
         for entry in sorted(source.iterdir()):
             if path / entry.name not in self._skipped:
-                self._move(entry, directory, path / entry.name)
+                self._move(entry, directory, path / entry.name, shelter)
 
-    def _move(self, source: Path, directory: int, path: Path) -> None:
+    def _move(self, source: Path, directory: int, path: Path, shelter: _Shelter) -> None:
         ours = source.lstat()
         try:
             theirs = os.lstat(path.name, dir_fd=directory)
         except FileNotFoundError:
+            shelter.restrict(source)
             return self._rename(source, directory, path.name)
         if stat.S_ISDIR(ours.st_mode) and stat.S_ISDIR(theirs.st_mode):
             with open_directory(path.name, directory) as child:
                 if self._merge_access(source, child, path):
-                    self.move_contents(source, child, path)
+                    self.move_contents(source, child, path, shelter)
                 return None
         is_file = not (stat.S_ISDIR(ours.st_mode) or stat.S_ISDIR(theirs.st_mode))
-        is_same = is_file and _describe_access(ours) == _describe_access(theirs)
+        shelter.restrict(source)
+        is_same = is_file and _describe_access(theirs) in map(_describe_access, (ours, source.lstat()))
         if is_same and _has_same_contents(source, directory, path.name):
             self.unchanged += 1
         elif is_file and (self._may_replace(path) or _is_from_skeleton(directory, path)):
@@ -169,11 +231,13 @@ class Merge:
         """Return False if the directory remains another user's, who must not get the files."""
         ours, theirs, acls = source.lstat(), os.fstat(directory), _read_acls(source)
         is_same = (_describe_access(ours), acls) == (_describe_access(theirs), _read_acls(directory))
-        if is_same or not self._is_wanted(path):
+        if is_same:
             return True
-        if not (self._overwrite or _is_unused(directory, path)):
-            self.kept.append(f"{path}/")
-            return theirs.st_uid in (ours.st_uid, 0)
+        is_wanted, is_foreign = self._is_wanted(path), theirs.st_uid not in (ours.st_uid, 0)
+        if not (is_wanted and (self._overwrite or _is_unused(directory, path))):
+            if is_wanted or is_foreign:
+                self.kept.append(f"{path}/")
+            return not is_foreign
         os.fchown(directory, ours.st_uid, ours.st_gid)
         remove_acls(directory)
         for name, acl in acls.items():
