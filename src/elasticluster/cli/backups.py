@@ -145,7 +145,10 @@ class Restore(_BackupCommand):
             yield suggest_other_backup(self.params.cluster)
         if result.unclaimed:
             yield f"These owners have no account on this cluster: {', '.join(result.unclaimed)}."
-            yield "To give them their files, add them with these UIDs to `common_users`, and run `setup`."
+            yield (
+                "To give them their files, add them with these IDs to `common_users` or `common_groups`, and "
+                "run `setup`. Add a guest to the roster instead, run `setup`, and repeat the restore."
+            )
 
     def how_to_go_on(self) -> str:
         return "A restore that has begun continues on the cluster. Repeating it afterwards is safe."

@@ -962,7 +962,7 @@ class Cluster(DictAccessMixin):
         )
 
     def handout(self, *users: str) -> Handout:
-        """Return the JupyterHub logins of some users, or of everyone but the login user."""
+        """Return the JupyterHub logins of some users, or of everyone but teachers and administrators."""
         return fetch_handout(self._handle, users)
 
     def reset_password(self, user: str, *others: str) -> Handout:

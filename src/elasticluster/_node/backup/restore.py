@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.backup.accounts import Owners, describe_accounts
+from elasticluster._node.backup.accounts import Owners, describe_accounts, read_accounts
 from elasticluster._node.backup.merge import (
     Merge,
     count_files,
@@ -168,9 +168,7 @@ def restore(settings: Settings, request: dict[str, Any]) -> dict[str, Any]:
     paths = [resolve(text) for text in request["paths"]]
     with _lock(), open_repository(settings) as repository:
         snapshot = choose_snapshot(repository, request["candidates"], paths)
-        owners = Owners(
-            repository.read_json(snapshot.id, snapshot.manifest), describe_accounts(settings.login)
-        )
+        owners = Owners(read_accounts(repository, snapshot), describe_accounts(settings.login))
         job = _Restore(settings, repository, snapshot, owners)
         paths = paths or [*map(Path, snapshot.paths)]
         if request["to"]:

@@ -23,6 +23,7 @@ from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accou
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import map_addresses
+from elasticluster.playbooks.software.roles.jupyterhub.files.staff import list_staff
 
 PASSWORDS = Path("/etc/jupyterhub/passwords")
 REVOKED = Path("/etc/jupyterhub/revoked")  # the hub ends the sessions of the users named here
@@ -111,7 +112,8 @@ def print_passwords() -> None:
         }
         for user in list_users()
     ]
-    report(users=users, addresses=map_addresses(list_users()), https=describe_https())
+    names = list_users()
+    report(users=users, addresses=map_addresses(names), staff=list_staff(names), https=describe_https())
 
 
 def main(verb: str, *args: str) -> None:
