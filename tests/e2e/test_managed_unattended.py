@@ -146,7 +146,7 @@ def test_paused_worker_is_resumed_instead_of_being_replaced(cluster):
     cluster.wait_for(lambda: "running" in cluster.shell("ls"))
     before = cluster.cloud.instances()
     cluster.ok("pause", "--yes", NAME)
-    cluster.ok("resume", NAME)
+    assert f"Released job {job}." in cluster.ok("resume", NAME, "--release")
     assert cluster.cloud.instances() == before
     cluster.shell("touch finish")
     assert_job_runs_and_its_worker_leaves(cluster, job)

@@ -11,6 +11,7 @@ from tests.support.playbooks.programs import install, told
 
 from elasticluster.playbooks.roles.elasticluster_holds.files import ledger
 from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import ADMIN, USER, Job
+from elasticluster.playbooks.roles.elasticluster_spot.files import watch
 from elasticluster.playbooks.roles.gridengine.files import holds as gridengine
 from elasticluster.playbooks.roles.slurm.files import holds as slurm
 
@@ -214,6 +215,17 @@ def test_gridengine_excuses_only_a_notice_during_the_lost_attempt(node, monkeypa
     install(node, "qstat", "echo 'context:   mine=1,elasticluster_spot.compute001=50'")
     jobs = [Job("1.1", 40, ["compute001"]), Job("1.2", 60, ["compute001"]), Job("1.3", 40, ["compute002"])]
     assert gridengine.find_lost(jobs) == ["1.2", "1.3"]
+
+
+def test_spot_watcher_notes_its_notice_once_in_each_gridengine_job(node):
+    install(node, "systemctl", "")
+    install(node, "qstat", "echo job-ID prior; echo ------; echo '  7 0.5 a'; echo '  7 0.5 a'")
+    install(node, "qalter", 'echo "$*" >>done')
+    warned = set()
+    for _ in range(2):
+        watch.drain_gridengine("compute001", warned)
+    (call,) = told(node)
+    assert (gridengine.NOTICE_RE.search(call)[1], call.split()[-1]) == ("compute001", "7")
 
 
 def test_gridengine_job_is_dead_if_its_daemon_has_just_restarted(node):
