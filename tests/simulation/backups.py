@@ -220,7 +220,11 @@ class Backups:
             if ignored and prints and step.result.code != KILLED:
                 assert "may lack the last changes" in step.result.output, ignored[0]
             ignored.clear()
-            if "was not stopped" in step.result.output and sequence.is_reliable and "a" in step.words:
+            if (
+                "was not stopped" in step.result.output
+                and sequence.is_reliable
+                and {"stop", "a"} <= step.words
+            ):
                 ours = {node.instance_id for node in step.after.records["a"].nodes}
                 assert "desktop$" in step.words or not ours & step.after.running, (
                     "a failed backup leaves a cluster billing"

@@ -7,11 +7,12 @@ import json
 import os
 import re
 import shutil
+import signal
 import socket
 import subprocess
 import tempfile
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -38,6 +39,7 @@ _CACHE_RESERVE = 2**28  # bytes
 _UNREADABLE_FILES = 3  # restic's exit status
 _JUST_DELETED = "no such file or directory"
 _QUERY_SECONDS = 600
+_POLL_SECONDS = 10
 
 
 class BackupError(Exception):
@@ -122,6 +124,10 @@ def _get_free_space(path: str | Path) -> int:
     return shutil.disk_usage(path).free if Path(path).is_dir() else 0
 
 
+def _has_room_for_cache() -> bool:
+    return _get_free_space(CACHE if CACHE.exists() else CACHE.parent) > _CACHE_RESERVE
+
+
 def parse_time(text: str) -> float:
     return datetime.strptime(re.sub(r"\.\d+", "", text), "%Y-%m-%dT%H:%M:%S%z").timestamp()
 
@@ -161,7 +167,6 @@ class Repository:
             "RESTIC_CACHE_DIR": str(CACHE),
             "TMPDIR": max(_MEMORY, key=_get_free_space),
         }
-        self._uses_cache = _get_free_space(CACHE if CACHE.exists() else CACHE.parent) > _CACHE_RESERVE
 
     def prepare(self) -> None:
         """Check that the bucket is writable and private, and create the repository if there is none."""
@@ -262,14 +267,14 @@ class Repository:
         )
 
     def _call_restic(self, *arguments: str, locks: bool = False) -> subprocess.CompletedProcess[str]:
-        """Repeat the call without the cache if that has caused an error, as when the disk fills up."""
-        process = self._start("restic", *arguments, *([] if self._uses_cache else ["--no-cache"]))
+        """Use the cache only while its disk has room. restic fails or hangs if it cannot write there."""
+        uses_cache = _has_room_for_cache()
+        process = self._start("restic", *arguments, *([] if uses_cache else ["--no-cache"]))
         if locks:
             with contextlib.suppress(OSError):
                 write_state("process", str(process.pid))
-        result = _finish(process)
-        if result.returncode and self._uses_cache and str(CACHE) in result.stderr:
-            self._uses_cache = False
+        result = _finish_while(_has_room_for_cache, process) if uses_cache and locks else _finish(process)
+        if result.returncode and uses_cache and not _has_room_for_cache():
             return self._call_restic(*arguments, locks=locks)
         return result
 
@@ -316,6 +321,20 @@ def _parse_snapshot(item: dict[str, Any], tags: dict[str, str], receipts: Sequen
     )
 
 
-def _finish(process: subprocess.Popen[str]) -> subprocess.CompletedProcess[str]:
-    stdout, stderr = process.communicate()
+def _finish(process: subprocess.Popen[str], timeout: float | None = None) -> subprocess.CompletedProcess[str]:
+    stdout, stderr = process.communicate(timeout=timeout)
     return subprocess.CompletedProcess(process.args, process.returncode, stdout, stderr)
+
+
+def _finish_while(
+    condition: Callable[[], bool], process: subprocess.Popen[str]
+) -> subprocess.CompletedProcess[str]:
+    """End the process if the condition stops being true. SIGINT lets restic remove its lock."""
+    for stop in (signal.SIGINT, signal.SIGKILL):
+        while process.poll() is None:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                return _finish(process, _POLL_SECONDS)
+            if not condition():
+                process.send_signal(stop)
+                break
+    return _finish(process)
