@@ -83,6 +83,16 @@ def test_later_block_destroys_the_cluster_once_the_earlier_files_are_saved(world
     assert not world.records()
 
 
+def test_each_later_block_remembers_the_downloads_of_those_before_it(world):
+    files = {}
+    run_block(
+        lambda cluster: files.update({name: write(world, cluster, name) for name in "ab"}), ValueError()
+    )
+    assert run_block(lambda cluster: Handle.of(cluster).block.note_saved(files["a"]))
+    assert not run_block(lambda cluster: Handle.of(cluster).block.note_saved(files["b"]))
+    assert not world.records()
+
+
 def test_later_block_keeps_what_somebody_wrote_between_the_blocks(world):
     files = {}
     run_block(lambda cluster: files.update(write(world, cluster, "result")), ValueError())

@@ -77,8 +77,9 @@ def _end(handle: Handle, block: Block, *, has_failed: bool) -> str:
                 handle.cluster.stop()
                 return ""
         reasons = filter(None, ("" if may_destroy else "it existed before", str(losses)))
-        if may_destroy and not is_paused(handle.record):
-            _store_kept_files(handle, block, losses.new_files, searched, has_failed=has_failed)
+        if may_destroy and (has_failed or not block.created) and not is_paused(handle.record):
+            kept = _list_kept_files(handle, block, losses, searched, has_failed=has_failed)
+            handle.save(replace(handle.record, kept_files=kept))
         details = keep(handle, losses, pause=ends and (block.created or not losses.jobs.description))
     state = "is paused" if is_paused(handle.record) else "is still running"
     return (
@@ -121,19 +122,18 @@ def _find_unsaved_files(handle: Handle, block: Block, *, has_failed: bool) -> Ne
     return NewFiles(files, found.error if record.has_worked else "")
 
 
-def _store_kept_files(
-    handle: Handle, block: Block, found: NewFiles, searched: float, *, has_failed: bool
-) -> None:
-    """Let a later block destroy a cluster that a failed one leaves, if it can find all that is unsaved."""
-    kept = handle.record.kept_files
-    if has_failed and not _is_searchable(handle, block):
-        kept = None
-    elif has_failed and (found.error or len(found.paths) > _MAX_STORED or not block.keep_on_error):
-        kept = kept or KeptFiles(since=block.entered)
-    elif has_failed:
-        kept = KeptFiles(since=searched, paths=tuple(found.paths))
-    if kept != handle.record.kept_files:
-        handle.save(replace(handle.record, kept_files=kept))
+def _list_kept_files(
+    handle: Handle, block: Block, losses: Losses, searched: float, *, has_failed: bool
+) -> KeptFiles | None:
+    """Return what a later block must find saved before it destroys the cluster, or None if it must not."""
+    if not _is_searchable(handle, block):
+        return None
+    found = losses.new_files
+    # The search has left out a successful block's own files, which a failed download or a job may need.
+    is_complete = (has_failed and block.keep_on_error) or not (losses.results or losses.jobs.description)
+    if is_complete and not found.error and len(found.paths) <= _MAX_STORED:
+        return KeptFiles(since=searched, paths=tuple(found.paths))
+    return handle.record.kept_files or KeptFiles(since=block.entered)
 
 
 def _is_searchable(handle: Handle, block: Block) -> bool:

@@ -252,7 +252,7 @@ def main() -> NoReturn:
         with contextlib.suppress(OSError):
             result.with_suffix(f".{time.time_ns()}.restart").touch()  # the client reports it
     save_status(result, None, outside)
-    if outside:
+    if outside and not outside.startswith("/home/"):  # only the client knows whether it fetches those
         warn(err, f"A directive starts the job in {outside}, whose files are not fetched.")
     merged = os.path.sameopenfile(1, 2)
     streams = [Stream(1, out, ordered=merged), Stream(2, err, ordered=merged)]

@@ -166,7 +166,7 @@ def _report_results(changes: Changes, run: RunRecord, tell: Listener) -> None:
     if rest and rest["count"]:
         left = format_files(rest["count"], rest["size"])
         report_paths(Notice, f"Left behind {left} that `--fetch` does not match", rest["paths"], tell)
-    elif len(special) == len(entries) and not changes["unreadable"]:
+    elif len(special) == len(entries) and not (outside or changes["unreadable"]):
         tell(Notice("The job created no files in its working directory."))
     broken = {*changes["broken"]}  # reported once the other nodes have been asked
     links = [entry.path for entry in entries if _is_external_link(entry) and entry.path not in broken]
