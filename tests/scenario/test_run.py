@@ -72,6 +72,7 @@ class LocalRun(Remote):
         self.cluster = SimpleNamespace(
             record=SimpleNamespace(elastic={}, autoscaler=None),
             listener=self.events.append,
+            context=lambda: SimpleNamespace(setup=None),
             setup_provider=SimpleNamespace(find_job_script=lambda _: ("master", Path("job.py"))),
         )
         self.cluster._handle = self.cluster
