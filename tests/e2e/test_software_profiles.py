@@ -199,7 +199,7 @@ def assert_kernel_is_private(course, student):
     assert b"Permission denied" in run(["ls", f"{directory}/."], user="student1").output
 
 
-def test_turning_on_the_provider_ends_only_the_students_passwords_sessions_and_tokens(course):
+def test_students_password_and_sessions_last_until_the_provider_has_worked_for_them(course):
     def log_in(name):
         user, password = Student(course.url, name, course.certificate), course.read_password(name)
         assert user.log_in(password) == 302
@@ -226,9 +226,25 @@ def test_turning_on_the_provider_ends_only_the_students_passwords_sessions_and_t
 
     course.set_issuer(course.issuer)
     course.started = course.run("setup", "physics")
-    assert list_access(*student) == [False] * 3
+    assert "keep their passwords" in course.started
+    assert course.sign_in("ada", email="ada@example.org", email_verified=False)[1].status_code == 403
+    assert re.search("ada could not sign in.*Trust Email", course.run("status", "physics"))
+    assert list_access(*student) == [True] * 3
+    assert Student(course.url, "ada", course.certificate).log_in(student[2]) == 302
+
+    course.get_student("ada")
+    assert list_access(*student)[1:] == [False] * 2
+    assert Student(course.url, "ada", course.certificate).log_in(student[2]) == 403
     assert list_access(*teacher) == [True] * 3
-    assert "now log in differently" in course.started
+    assert "could not sign in" not in course.run("status", "physics")
+
+
+def test_wrong_secret_is_named_in_the_status(course):
+    course.ssh("sudo sed -i 1s/^/wrong/ /etc/jupyterhub/oidc-secret")
+    reply = course.sign_in("alan")[1]
+    course.ssh("sudo sed -i 1s/^wrong// /etc/jupyterhub/oidc-secret")
+    assert (reply.status_code, "rejected the hub" in reply.text) == (502, True)
+    assert "jupyterhub_oidc_client_secret" in course.run("status", "physics")
 
 
 def test_setup_prints_the_callback_and_warns_while_the_provider_is_down(course):

@@ -10,10 +10,24 @@ CLIENT_ID, CLIENT_SECRET = "physics", "Zq8~secret.of-the_hub"
 
 
 def serve(port: str, callback: str, key_pair: str) -> None:
+    import flask
     import oidc_provider_mock
     from oidc_provider_mock._storage import Client, storage
 
     app = oidc_provider_mock.app(require_client_registration=True)
+
+    @app.after_request
+    def list_both_methods(response):
+        """Like Shibboleth, list a method that the client is not registered for."""
+        if flask.request.path == "/.well-known/openid-configuration":
+            methods = ["client_secret_basic", "client_secret_post"]
+            return flask.jsonify({**response.json, "token_endpoint_auth_methods_supported": methods})
+        return response
+
+    @app.before_request
+    def reject_the_other_method():
+        return ({"error": "invalid_client"}, 401) if "client_secret" in flask.request.form else None
+
     with app.test_request_context("/"):  # its registration endpoint would choose the ID and the secret
         app.preprocess_request()
         client = Client(

@@ -10,6 +10,7 @@ jupyterhub_oidc_issuer: ""
 jupyterhub_oidc_client_id: ""
 jupyterhub_oidc_client_secret: ""
 jupyterhub_oidc_trust_email: false
+jupyterhub_oidc_allow_unverified: false
 jupyterhub_https: false
 jupyterhub_https_port: 443
 jupyterhub_domain: ""

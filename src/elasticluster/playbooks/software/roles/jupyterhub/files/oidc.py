@@ -16,13 +16,36 @@ from urllib.parse import urlsplit
 from elasticluster.playbooks.nodelib import report
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.discovery import (
+    CLIENT_REJECTED,
+    NO_CLAIM,
+    UNVERIFIED,
     ProviderError,
     discover,
+)
+from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub.sign_ins import (
+    list_switched,
+    read_failures,
 )
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import PEOPLE_FILE
 
 SETTINGS = Path("/etc/jupyterhub/settings.json")
 MAX_NAMES = 10
+_IF_SAFE = "If your identity team confirms that nobody can choose their own address"
+REMEDIES = {
+    CLIENT_REJECTED: (
+        "the OpenID provider rejected the hub at the last sign-in: check jupyterhub_oidc_client_id and "
+        "jupyterhub_oidc_client_secret, which may have expired"
+    ),
+    NO_CLAIM: (
+        "{names} could not sign in, because the OpenID provider did not say whether it has verified their "
+        f"address. {_IF_SAFE}, set jupyterhub_oidc_trust_email=yes"
+    ),
+    UNVERIFIED: (
+        "{names} could not sign in, because the OpenID provider has not verified their address. "
+        f'{_IF_SAFE}, ask them to send email_verified=true (in Keycloak, "Trust Email"), or set '
+        "jupyterhub_oidc_allow_unverified=yes"
+    ),
+}
 
 
 def load_provider() -> dict[str, Any]:
@@ -40,7 +63,7 @@ def find_provider_error() -> str:
 
 
 def check_new_issuer(issuer: str) -> None:
-    """A switch ends the students' logins. The current issuer is not tested, so an outage is no failure."""
+    """A new issuer ends the old one's logins. The current one is not tested, so an outage is no failure."""
     if SETTINGS.exists() and issuer != load_provider().get("issuer"):
         try:
             discover(issuer)
@@ -66,11 +89,19 @@ def join_names(names: list[str]) -> str:
     return ", ".join(names[:MAX_NAMES]) + others
 
 
+def describe_failures() -> list[str]:
+    """Return what the teacher has to change for the sign-ins that have failed."""
+    failures = read_failures(load_provider())
+    names = {cause: sorted(name for name in failures if failures[name] == cause) for cause in REMEDIES}
+    return [text.format(names=join_names(names[cause])) for cause, text in REMEDIES.items() if names[cause]]
+
+
 def main() -> None:
-    provider, warnings = load_provider(), []
+    provider, students = load_provider(), map_students()
+    warnings = [f"JupyterHub: {failure}." for failure in describe_failures()]
     if error := find_provider_error():
         warnings.append(f"S{error[1:]}. Check jupyterhub_oidc_issuer.")
-    if names := [name for name, host in map_students().items() if not host]:
+    if names := [name for name, host in students.items() if not host]:
         cause = (
             "the roster has no e-mail address of their own"
             if load(PEOPLE)
@@ -79,8 +110,12 @@ def main() -> None:
         warnings.append(
             f"These students need a password, because {cause}: {join_names(names)}. `handout` prints it."
         )
-    notice = f"The callback address to register with {provider['issuer']} is {provider['callback']}"
-    report(changed=False, elasticluster_summary={"notices": [notice], "warnings": warnings})
+    notices = [f"The callback address to register with {provider['issuer']} is {provider['callback']}"]
+    if waiting := sorted({name for name, host in students.items() if host} - list_switched()):
+        notices.append(
+            f"These students keep their passwords until they use the provider: {join_names(waiting)}."
+        )
+    report(changed=False, elasticluster_summary={"notices": notices, "warnings": warnings})
 
 
 if __name__ == "__main__":

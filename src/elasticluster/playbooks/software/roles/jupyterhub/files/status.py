@@ -3,7 +3,10 @@
 
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
-from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import find_provider_error
+from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import (
+    describe_failures,
+    find_provider_error,
+)
 
 if __name__ == "__main__":
     error = run("curl", "-q", "-sSf", "--noproxy", "*", "http://127.0.0.1:8000/hub/health", timeout=5).error
@@ -14,4 +17,4 @@ if __name__ == "__main__":
         notes.append(f"{https['domain']} has no certificate yet; `setup` retries, and reports why")
     if error := find_provider_error():  # not a fault of the cluster
         notes.append(error)
-    report(problems=problems, notes=notes)
+    report(problems=problems, notes=notes + describe_failures())

@@ -57,6 +57,10 @@ argument_specs:
         type: bool
         default: false
         description: Whether to accept an address for which the provider sends no C(email_verified) claim.
+      jupyterhub_oidc_allow_unverified:
+        type: bool
+        default: false
+        description: Whether to accept an address even if that claim is false. This is safe only if users cannot choose their address.
       jupyterhub_https:
         type: bool
         default: false

@@ -32,6 +32,7 @@ jupyterhub_provider:
   issuer: "{{ jupyterhub_oidc_issuer }}"
   client_id: "{{ jupyterhub_oidc_client_id | string }}"
   trust_email: "{{ jupyterhub_oidc_trust_email | bool }}"
+  allow_unverified: "{{ jupyterhub_oidc_allow_unverified | bool }}"
   callback: https://{{ jupyterhub_domain | lower }}{{ "" if jupyterhub_https_port | int == 443 else ":" ~ jupyterhub_https_port }}/hub/oauth_callback
 jupyterhub_secret_file: /etc/jupyterhub/oidc-secret # also in files/elasticluster_hub/openid.py
 jupyterhub_probe: curl --disable --silent --show-error --fail --noproxy 127.0.0.1 http://127.0.0.1:8000/hub/health

@@ -3,26 +3,42 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 from collections.abc import Mapping
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any, ClassVar, NamedTuple
-from urllib.parse import urljoin, urlsplit
+from urllib.parse import urlencode, urljoin, urlsplit
 
 from jupyterhub.handlers import BaseHandler  # type: ignore[import-not-found]
+from jupyterhub.user import User  # type: ignore[import-not-found]
 from oauthenticator.generic import GenericOAuthenticator  # type: ignore[import-not-found]
 from oauthenticator.oauth2 import OAuthLoginHandler  # type: ignore[import-not-found]
 from tornado.httpclient import HTTPClientError  # type: ignore[import-not-found]
 from tornado.web import HTTPError  # type: ignore[import-not-found]
 
 from .authenticator import PasswordFileAuthenticator
-from .credentials import read_password
-from .discovery import ProviderError, RefusalError, discover, read_address
+from .credentials import hash_password, read_password, store_password
+from .discovery import (
+    CLIENT_REJECTED,
+    ClientCredentials,
+    ProviderError,
+    RefusalError,
+    UnverifiedError,
+    discover,
+    list_client_credentials,
+    read_address,
+)
 from .people import load_people
 from .roles import update_groups
-from .sessions import end_revoked_sessions
+from .sessions import end_other_sessions, end_revoked_sessions
+from .sign_ins import EVERYONE, list_switched, record_outcome, record_switch
 
 SECRET = Path("/etc/jupyterhub/oidc-secret")  # also in vars/main.yml
+GRANT_FIELDS = ("grant_type", "code", "redirect_uri", "code_verifier")
+REJECTIONS = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
+ADVICE = "Tell your teacher, who sees the remedy in `elasticluster status`."
+FALLBACK = "If your handout has a password, use that for now."
 
 
 class Provider(NamedTuple):
@@ -31,13 +47,18 @@ class Provider(NamedTuple):
     issuer: str
     client_id: str
     trust_email: bool
+    allow_unverified: bool
     callback: str
 
 
 def uses_provider(name: str) -> bool:
-    """Return whether a user has no password login. The same rule is in ../oidc.py."""
+    """Return whether a user is a student whom the provider can identify. The same rule is in ../oidc.py."""
     people = load_people()
     return name in people.groups["students"] and name in people.addresses.values()
+
+
+def lacks_password(name: str) -> bool:
+    return uses_provider(name) and name in list_switched()
 
 
 class RedirectHandler(OAuthLoginHandler):  # type: ignore[misc]
@@ -51,6 +72,7 @@ class OpenIdAuthenticator(PasswordFileAuthenticator, GenericOAuthenticator):  # 
 
     provider: ClassVar[Provider]
     login_handler = RedirectHandler
+    accepted_credentials: ClientCredentials | None = None
 
     def login_url(self, base_url: str) -> str:
         return f"{base_url}login"
@@ -61,12 +83,42 @@ class OpenIdAuthenticator(PasswordFileAuthenticator, GenericOAuthenticator):  # 
             endpoints = await asyncio.to_thread(discover, self.provider.issuer)
         except ProviderError as error:
             raise HTTPError(HTTPStatus.BAD_GATEWAY.value, "The login is not available: %s.", error) from error
-        self.authorize_url, self.token_url, self.userdata_url, self.basic_auth = endpoints
-        self.client_secret = (await asyncio.to_thread(SECRET.read_text)).strip()
+        self.authorize_url, self.token_url, self.userdata_url, _ = endpoints
+        secret = (await asyncio.to_thread(SECRET.read_text)).strip()
+        self.client_credentials = list_client_credentials(endpoints, self.client_id, secret)
+
+    async def get_token_info(self, _handler: BaseHandler, params: Mapping[str, Any]) -> Any:
+        """Redeem the code. A provider checks the client first, so the code outlasts a rejected method."""
+        grant = {name: params[name] for name in GRANT_FIELDS if name in params}
+        rejections = []
+        for way in sorted(self.client_credentials, key=lambda way: way != self.accepted_credentials):
+            headers = {**self.build_token_info_request_headers(), **way.headers}
+            body = urlencode({**grant, **way.fields})
+            try:
+                reply = await self.httpfetch(self.token_url, method="POST", headers=headers, body=body)
+            except HTTPClientError as error:
+                if error.code not in REJECTIONS or b"invalid_grant" in error.response.body:
+                    raise
+                rejections.append(error)
+                continue
+            if "access_token" not in (reply or ()):
+                raise HTTPError(HTTPStatus.BAD_GATEWAY.value, "The login provider sent no access token.")
+            self.accepted_credentials = way
+            return reply
+        record_outcome(self.provider._asdict(), EVERYONE, CLIENT_REJECTED)
+        message = "The login provider rejected the hub's request (%s). %s %s"
+        raise HTTPError(HTTPStatus.BAD_GATEWAY.value, message, rejections[0], ADVICE, FALLBACK)
 
     def user_info_to_username(self, user_info: Mapping[str, Any]) -> str:
+        provider = self.provider
         try:
-            address = read_address(user_info, trusts_addresses=self.provider.trust_email)
+            address = read_address(
+                user_info, trusts_addresses=provider.trust_email, allows_unverified=provider.allow_unverified
+            )
+        except UnverifiedError as refusal:
+            if name := load_people().addresses.get(refusal.address):
+                record_outcome(provider._asdict(), name, refusal.cause)
+            raise HTTPError(HTTPStatus.FORBIDDEN.value, "%s %s %s", refusal, ADVICE, FALLBACK) from None
         except RefusalError as refusal:
             raise HTTPError(HTTPStatus.FORBIDDEN.value, "%s", refusal) from None
         name = load_people().addresses.get(address, "")
@@ -76,7 +128,7 @@ class OpenIdAuthenticator(PasswordFileAuthenticator, GenericOAuthenticator):  # 
         return name
 
     async def check_password(self, handler: BaseHandler, name: str, password: str) -> bool:
-        return not uses_provider(name) and await super().check_password(handler, name, password)
+        return not lacks_password(name) and await super().check_password(handler, name, password)
 
     async def authenticate(self, handler: BaseHandler, data: dict[str, str] | None) -> str | None:
         if data is not None:
@@ -90,7 +142,17 @@ class OpenIdAuthenticator(PasswordFileAuthenticator, GenericOAuthenticator):  # 
         user = handler.user_from_username(name)
         await end_revoked_sessions(user)
         update_groups(handler, user)
+        record_outcome(self.provider._asdict(), name)
+        if uses_provider(name) and not lacks_password(name):
+            await self.end_password(handler, user)
         return name
+
+    async def end_password(self, handler: BaseHandler, user: User) -> None:
+        """Make a student's first sign-in end their password, and log out the browsers that have used it."""
+        address = next(address for address, name in load_people().addresses.items() if name == user.name)
+        await asyncio.to_thread(record_switch, user.name, self.provider.issuer, address)
+        store_password(user.name, await asyncio.to_thread(hash_password, secrets.token_hex()))
+        end_other_sessions(handler, user)
 
 
 def configure_openid(config: Any, provider: Provider) -> None:
@@ -103,5 +165,5 @@ def configure_openid(config: Any, provider: Provider) -> None:
     config.JupyterHub.template_vars = {
         "provider_name": urlsplit(provider.issuer).hostname,
         "provider_url": urljoin(provider.callback, "oauth_login"),  # its cookie must be on the same domain
-        "lacks_password": lambda user: bool(user) and uses_provider(user.name),
+        "lacks_password": lambda user: bool(user) and lacks_password(user.name),
     }
