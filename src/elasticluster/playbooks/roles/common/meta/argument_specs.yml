@@ -195,7 +195,7 @@ argument_specs:
       common_firewall:
         type: bool
         default: true
-        description: Whether nodes use nftables to limit unauthenticated ports to the cluster's subnets.
+        description: Whether nodes use nftables to limit unauthenticated ports to the cluster's subnets or nodes.
       common_trusted_networks:
         type: list
         elements: str
