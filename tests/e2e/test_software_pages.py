@@ -238,6 +238,8 @@ def test_lock_revokes_tokens_for_good_and_stops_the_server(course):
     course.ssh("sudo usermod --expiredate -1 alan")
     assert not is_valid(course, student.url, token)
     assert student.request("GET", "/hub/home", allow_redirects=False).status_code == 302
+    student, _ = connect(course, "alan")
+    wait_for(lambda: 'id="stop"' not in student.request("GET", "/hub/home").text, 60)
 
 
 def test_user_cannot_reconfigure_their_servers_pages_but_keeps_their_kernels_and_settings(course):
