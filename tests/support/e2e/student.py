@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import math
 import os
 import socket
 import ssl
@@ -86,7 +87,7 @@ class Student:
     def keep_open(self, path: str = "") -> Iterator[Callable[[], object]]:
         """Open a WebSocket, by default the kernel's. Yield a function that waits until it is closed."""
         with self._connect(path) as stream:
-            yield lambda: [*_receive(stream)]
+            yield lambda: [*_receive(stream, time.monotonic() + self.timeout)]
 
     def type_in_terminal(self, command: str) -> str:
         """Run a command in a new terminal, and return everything that the terminal has shown."""
@@ -130,8 +131,9 @@ def _send(stream: IO[bytes], kind: int, data: bytes) -> None:
     stream.flush()
 
 
-def _receive(stream: IO[bytes]) -> Iterator[bytes]:
+def _receive(stream: IO[bytes], deadline: float = math.inf) -> Iterator[bytes]:
     while (head := stream.read(2)) and (kind := head[0] & 0xF) != _CLOSE:
+        assert time.monotonic() < deadline  # the server's pings keep the socket from timing out
         size = head[1] if head[1] < 126 else int.from_bytes(stream.read(2 if head[1] == 126 else 8))
         data = stream.read(size)
         if kind == _PING:

@@ -60,6 +60,8 @@ class SessionProvider(JupyterHubIdentityProvider):  # type: ignore[misc]
         """Kernels and terminals keep running without their sockets."""
         sockets = {socket: token for socket, token in self._socket_tokens.items() if socket.ws_connection}
         revoked = {token for token in {*sockets.values()} if await self._is_revoked(token)}
+        if revoked:  # or the browser could reconnect
+            self.hub_auth.cache.clear()
         for socket, token in sockets.items():
             if token in revoked:
                 socket.close(POLICY_VIOLATION, "The session has ended.")
