@@ -61,7 +61,8 @@ def test_auto_waits_for_a_file_on_a_worker_but_not_for_the_clusters_own_files(us
     user.ok("resume", "slurm", "--no-setup")
     assert read_limits(engine, user, "compute001")["idle"] == 1800
     user.ssh(f"srun sh -c 'hostname >{RESULT}'")
-    frontend = Coordinator(engine, user)
+    frontend, worker = Coordinator(engine, user), container(engine, user, "compute001")
+    assert worker.exec_run(["test", "-s", RESULT])[0] == 0
     restart = "systemctl restart elasticluster-limits-monitor"
     frontend.run(f'sed -i \'s/"idle": 1800/"idle": 20/\' {STATE}/monitor.json; echo 0 >{STATE}/awake-until')
     frontend.run(restart)
@@ -70,7 +71,6 @@ def test_auto_waits_for_a_file_on_a_worker_but_not_for_the_clusters_own_files(us
     (warning,) = json.loads(user.ok("status", "--json", "slurm"))["warnings"]
     assert ("compute001" in warning, RESULT in warning) == (True, True)
 
-    worker = container(engine, user, "compute001")
     assert worker.exec_run(["sh", "-c", f"rm {RESULT} && {restart}"])[0] == 0
     frontend.run(restart)  # saves the rest of the postponement
     frontend.wait_until_idle(meanwhile=lambda: None)

@@ -23,7 +23,7 @@ def write(root, *names, text="data"):
 
 def search(**config):
     places = {key: [*map(str, config.get(key, ()))] for key in ("directories", "scratch", "disk_models")}
-    return VolatileFiles(places).describe(is_busy=False)
+    return VolatileFiles(places).describe(1800, is_busy=False)
 
 
 @pytest.mark.parametrize("place", ["directories", "scratch"])
@@ -89,6 +89,17 @@ def test_unfinished_search_counts_as_files(tmp_path, monkeypatch):
 
 def test_search_is_repeated_as_soon_as_work_has_ended(tmp_path):
     files = VolatileFiles({"directories": [str(tmp_path)], "scratch": [], "disk_models": []})
-    assert not files.describe(is_busy=False)
+    assert not files.describe(1800, is_busy=False)
     write(tmp_path, "out")
-    assert [bool(files.describe(is_busy=is_busy)) for is_busy in (False, True, False)] == [False, False, True]
+    assert [bool(files.describe(1800, is_busy=is_busy)) for is_busy in (False, True, False)] == [
+        False,
+        False,
+        True,
+    ]
+
+
+def test_search_is_repeated_just_before_the_pause(tmp_path):
+    files = VolatileFiles({"directories": [str(tmp_path)], "scratch": [], "disk_models": []})
+    assert not files.describe(1800, is_busy=False)
+    write(tmp_path, "out")
+    assert files.describe(0, is_busy=False)

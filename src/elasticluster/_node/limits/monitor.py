@@ -372,7 +372,7 @@ def main() -> None:
         monitor.listen()
     while True:
         activity = sampler.find_activity(monitor.time_left) if monitor.idle_limit else ""
-        files = volatile.describe(is_busy=bool(activity)) if volatile else ""
+        files = volatile.describe(monitor.time_left, is_busy=bool(activity)) if volatile else ""
         name = socket.gethostname()
         files = files and f"{name} {files}"[:MAX_FILES_TEXT]
         monitor.update(activity and f"{activity} on {name}", time.time(), files)

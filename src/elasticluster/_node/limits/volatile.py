@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import math
 import os
 import re
 import time
@@ -49,21 +50,22 @@ class VolatileFiles:
     def __init__(self, config: dict[str, Any]) -> None:
         self._directories, self._scratch = config["directories"], config["scratch"]
         self._disk_models = config["disk_models"]
-        self._found, self._next_search = "", 0.0
+        self._found, self._searched = "", -math.inf
 
-    def describe(self, *, is_busy: bool) -> str:
+    def describe(self, time_left: float, *, is_busy: bool) -> str:
         """Return a clause about the files, which follows the node's name, or an empty string.
 
-        A busy node is not searched, since it keeps the cluster on anyway. It is as soon as its work ends.
+        A busy node is not searched, since it keeps the cluster on anyway. It is as soon as its work ends,
+        then once a minute, and more often as `time_left` runs out, because a short job can go unnoticed here.
         """
         if is_busy:
-            self._found, self._next_search = "", 0
-        elif time.monotonic() >= self._next_search:
+            self._found, self._searched = "", -math.inf
+        elif time.monotonic() >= self._searched + min(time_left / 6, REPEAT_SECONDS):
             try:
                 self._found = self._search()
             except (OSError, ValueError) as error:
                 self._found = f"could not be searched for files that a pause would erase: {error}"
-            self._next_search = time.monotonic() + REPEAT_SECONDS
+            self._searched = time.monotonic()
         return self._found
 
     def _search(self) -> str:
