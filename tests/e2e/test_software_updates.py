@@ -3,6 +3,7 @@
 import csv
 import json
 import shlex
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from tests.support.e2e.certificates import HOST_CERTIFICATES, write_certificate
@@ -43,6 +44,14 @@ printf 'Wheel-Version: 1.0\\nRoot-Is-Purelib: true\\nTag: py3-none-any\\n' >WHEE
 cd .. && python3 -m zipfile -c jupyterhub_systemdspawner-1.99-py3-none-any.whl *.dist-info *.py
 printf '[global]\\nfind-links=/srv/wheels\\n' >/opt/jupyterhub/pip.conf
 """
+# A week passes, in which the hub is left alone. Its last start cannot be backdated, so the wait is shortened.
+MAKE_UPDATE_DUE = """
+touch -c -d '8 days ago' /opt/jupyterhub/pyvenv.cfg /var/lib/jupyterhub-update/*
+sed -i 's/QUIET_SECONDS = 600/QUIET_SECONDS = 0/' /etc/jupyterhub/update.py
+"""
+UPDATE = (
+    "systemctl start jupyterhub-update || :; journalctl --sync; journalctl -u jupyterhub-update -o cat -n 20"
+)
 HEALTH = "http://127.0.0.1:8000/hub/health"
 VERSIONS = "/opt/jupyterhub/bin/pip freeze --local; /opt/jupyterhub-caddy/bin/caddy version"
 
@@ -148,6 +157,43 @@ def test_next_setup_upgrades_nothing_and_a_broken_release_is_rolled_back(course)
     student.start_kernel()
     course.run("rm /opt/jupyterhub/pip.conf")
     assert course.update("second")[0] == 0
+
+
+def test_hub_updates_itself_while_no_server_runs_and_no_login_fails(course):
+    handout = course.teacher.ok("handout", "lab", "ada", "--csv")
+    course.run("systemctl is-enabled jupyterhub-update.timer && systemctl stop jupyterhub-update.timer")
+    # The second has a newer major version, and the hub does not need the third.
+    outdated = ["tornado==6.4.1", "Send2Trash==1.8.3", "tabulate==0.8.9"]
+    course.run(f"/opt/jupyterhub/bin/pip install --quiet {' '.join(outdated)}")
+    (student := course.log_in(handout)).start_kernel()
+    course.run(MAKE_UPDATE_DUE)
+    course.run(UPDATE)
+    assert {*outdated} <= {*course.run(VERSIONS).splitlines()}
+    assert student.run("print(6 * 7)").endswith("42")
+
+    student.request("GET", "/hub/home")
+    student.request("DELETE", "/hub/api/users/ada/server").raise_for_status()
+    wait_for(lambda: not student.request("GET", "/hub/api/users/ada").json()["servers"], 300)
+    with ThreadPoolExecutor(1) as pool:
+        log = pool.submit(course.run, UPDATE)
+        course.run("timeout 900 sh -c 'while systemctl is-active --quiet jupyterhub; do sleep 0.2; done'")
+        course.log_in(handout)
+    assert "JupyterHub was updated" in log.result()
+    assert {*outdated} - {*course.run(VERSIONS).splitlines()} == {"tornado==6.4.1"}
+    assert course.run(UPDATE).count("JupyterHub was updated") == 1
+
+
+def test_failed_automatic_update_is_rolled_back_and_reported_until_it_is_turned_off(course):
+    versions = course.run(VERSIONS)
+    course.run(PUBLISH_BROKEN_RELEASE + MAKE_UPDATE_DUE)
+    assert "keeps its previous version: jupyterhub.service exited" in course.run(UPDATE)
+    course.run("rm /opt/jupyterhub/pip.conf")
+    assert course.run(VERSIONS) == versions
+    assert "automatic update failed" in course.read_notes()
+    course.teacher.ok("config", "set", "lab", "frontend_var_jupyterhub_auto_update=no")
+    course.teacher.ok("setup", "lab", timeout=2400)
+    assert "jupyterhub-update" not in course.run("systemctl list-timers --all; ls /etc/systemd/system")
+    assert "automatic update" not in course.read_notes()
 
 
 def test_reboots_keep_the_frontend_and_an_elastic_worker(course, engine):

@@ -13,6 +13,7 @@ jupyterhub_oidc_trust_email: false
 jupyterhub_oidc_allow_unverified: false
 jupyterhub_https: false
 jupyterhub_https_port: 443
+jupyterhub_auto_update: true
 jupyterhub_domain: ""
 jupyterhub_acme_directory: https://acme-v02.api.letsencrypt.org/directory
 jupyterhub_acme_email: ""

@@ -1,12 +1,15 @@
 # ruff: noqa: INP001 - runs on nodes
 """Report whether JupyterHub responds, also over HTTPS."""
 
+import time
+
 from elasticluster.playbooks.nodelib import report, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import (
     describe_failures,
     find_provider_error,
 )
+from elasticluster.playbooks.software.roles.jupyterhub.files.update_state import describe_updates
 
 if __name__ == "__main__":
     error = run("curl", "-q", "-sSf", "--noproxy", "*", "http://127.0.0.1:8000/hub/health", timeout=5).error
@@ -17,4 +20,4 @@ if __name__ == "__main__":
         notes.append(f"{https['domain']} has no certificate yet; `setup` retries, and reports why")
     if error := find_provider_error():  # not a fault of the cluster
         notes.append(error)
-    report(problems=problems, notes=notes + describe_failures())
+    report(problems=problems, notes=notes + describe_failures() + describe_updates(time.time()))

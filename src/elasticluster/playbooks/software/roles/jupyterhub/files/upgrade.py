@@ -14,12 +14,18 @@ import os
 import signal
 import sys
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from elasticluster.playbooks.nodelib import report
 from elasticluster.playbooks.roles.common.files.conda_environment import run_step
 from elasticluster.playbooks.software.roles.jupyterhub.files.list_versions import list_versions
+from elasticluster.playbooks.software.roles.jupyterhub.files.majors import (
+    constrain_conda,
+    constrain_python,
+    list_class_requirements,
+)
 from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
     CADDY,
     HUB,
@@ -31,6 +37,7 @@ from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
     remove,
     switch,
 )
+from elasticluster.playbooks.software.roles.jupyterhub.files.update_state import record_success
 
 UPDATE_ID = Path("/var/lib/jupyterhub/update-id")
 LOCK = Path("/run/elasticluster-hub-upgrade.lock")
@@ -38,7 +45,7 @@ IMPORTS = "import jupyterhub.app, jupyterhub.singleuser, jupyterlab.labapp, syst
 
 
 class Request(NamedTuple):
-    """The request that ``tasks/upgrade.yml`` builds.
+    """The request that ``vars/main.yml`` builds.
 
     Attributes:
         always: whether to upgrade even if `update_id` is empty, or is that of the last upgrade.
@@ -47,6 +54,7 @@ class Request(NamedTuple):
         packages: the users' packages, which are changed only if the hub's `requirements` need it.
         proxy, caddy: a conda environment's ``prefix``, and the version ranges (``pins``) to stay in.
         probe: a command that succeeds if the hub responds.
+        keeps_majors: whether every package stays within its installed major version.
     """
 
     update_id: str
@@ -61,6 +69,7 @@ class Request(NamedTuple):
     conda_mirror: str
     proxy_url: str
     probe: str
+    keeps_majors: bool = False
 
 
 def run_in_copy(prefix: Path, action: str, *command: str, stdin: str = "") -> None:
@@ -74,18 +83,22 @@ def copy(prefix: Path) -> None:
     call("cp", "--archive", "--link", str(prefix), str(get_new(prefix)))
 
 
-def prepare_hub(request: Request) -> None:
-    prefix = Path(request.hub)
+def prepare_hub(request: Request, scratch: Path) -> None:
+    prefix, constraints = Path(request.hub), scratch / "constraints.txt"
 
-    def install(requirements: list[str], *options: str) -> None:
+    def install(requirements: list[str], *options: str, upgraded: Path | None = None) -> None:
+        if request.keeps_majors:
+            constraints.write_text("\n".join(constrain_python(prefix, upgraded)))
+            options = (*options, f"--constraint={constraints}")
         command = ["sh", "-c", request.installer, "sh", request.hub, sys.executable, request.proxy_url]
         stdin = "\n".join([request.index_url, *requirements])
         run_in_copy(prefix, "upgrade the Python packages", *command, *options, stdin=stdin)
 
     copy(prefix)
     install(["pip", *request.requirements], "--upgrade", "--upgrade-strategy=eager")
-    if request.packages:  # restores the versions that they require
-        install([*request.requirements, *request.packages])
+    packages = list_class_requirements(prefix, request.packages) if request.keeps_majors else request.packages
+    if packages:  # restores the versions that they require
+        install([*request.requirements, *packages], upgraded=get_new(prefix))
     if list_versions(get_new(prefix)) == list_versions(prefix):
         remove(get_new(prefix))
     else:
@@ -96,14 +109,13 @@ def list_conda_packages(prefix: Path) -> set[str]:
     return {path.name for path in prefix.glob("conda-meta/*.json")}
 
 
-def prepare_conda(environment: dict[str, Any], mirror: str, scratch: Path, *check: str) -> None:
+def prepare_conda(request: Request, environment: dict[str, Any], scratch: Path, *check: str) -> None:
     prefix, settings = Path(environment["prefix"]), scratch / "condarc.yml"
     if not prefix.exists():  # Caddy is optional
         return
-    alias = {"channel_alias": mirror.rstrip("/")} if mirror else {}
-    settings.write_text(
-        json.dumps({"channels": ["conda-forge"], "pinned_packages": environment["pins"], **alias})
-    )
+    alias = {"channel_alias": request.conda_mirror.rstrip("/")} if request.conda_mirror else {}
+    pins = constrain_conda(prefix) if request.keeps_majors else environment["pins"]
+    settings.write_text(json.dumps({"channels": ["conda-forge"], "pinned_packages": pins, **alias}))
     options = ["--all", "--yes", f"--rc-file={settings}", f"--root-prefix={scratch}/root"]
     copy(prefix)
     run_in_copy(prefix, f"upgrade {check[0]}", "micromamba", "update", *options, f"--prefix={prefix}")
@@ -121,10 +133,10 @@ def prepare(request: Request) -> None:
         os.environ["MAMBA_SSL_VERIFY"] = os.environ["SSL_CERT_FILE"]
     with tempfile.TemporaryDirectory(dir="/var/tmp") as directory:
         os.environ.update(TMPDIR=directory, XDG_CACHE_HOME=directory)
-        scratch, mirror = Path(directory), request.conda_mirror
-        prepare_hub(request)
-        prepare_conda(request.proxy, mirror, scratch, "configurable-http-proxy", "--version")
-        prepare_conda(request.caddy, mirror, scratch, "caddy", "version")
+        scratch = Path(directory)
+        prepare_hub(request, scratch)
+        prepare_conda(request, request.proxy, scratch, "configurable-http-proxy", "--version")
+        prepare_conda(request, request.caddy, scratch, "caddy", "version")
 
 
 def is_due(request: Request) -> bool:
@@ -132,10 +144,14 @@ def is_due(request: Request) -> bool:
     return request.always or request.update_id not in ("", last)
 
 
+def map_services(request: Request) -> dict[Path, str]:
+    """Return the service that uses each environment."""
+    return {Path(request.hub): HUB, Path(request.proxy["prefix"]): HUB, Path(request.caddy["prefix"]): CADDY}
+
+
 def upgrade(request: Request) -> dict[str, Any]:
     """Complete an unfinished switch, make an upgrade that is due, and return the task's result."""
-    hub = Path(request.hub)
-    users = {hub: HUB, Path(request.proxy["prefix"]): HUB, Path(request.caddy["prefix"]): CADDY}
+    hub, users = Path(request.hub), map_services(request)
     is_changed, restarted = SNAPSHOT.exists(), []
     if not (is_changed or is_due(request)):
         return {"changed": False}
@@ -166,11 +182,17 @@ def describe_failure(error: BaseException) -> str:
     return "\n".join([*log, f"{outcome}: {cause}"])
 
 
+@contextlib.contextmanager
+def lock() -> Iterator[None]:
+    with os.fdopen(os.open(LOCK, os.O_WRONLY | os.O_CREAT, 0o600), "w") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)  # the run of an interrupted setup may still be going on
+        yield
+
+
 def main() -> None:
     request = Request(**json.load(sys.stdin))
     signal.signal(signal.SIGHUP, signal.SIG_IGN)  # a lost connection must not leave the hub stopped
-    with os.fdopen(os.open(LOCK, os.O_WRONLY | os.O_CREAT, 0o600), "w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # the run of an interrupted setup may still be going on
+    with lock():
         try:
             result = upgrade(request)
         except (UpgradeError, OSError, SystemExit) as error:
@@ -178,6 +200,7 @@ def main() -> None:
         if is_due(request):
             UPDATE_ID.parent.mkdir(mode=0o700, exist_ok=True)
             UPDATE_ID.write_text(request.update_id)
+            record_success()
     report(**result)
 
 

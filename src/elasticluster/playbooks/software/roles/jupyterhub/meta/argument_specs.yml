@@ -69,6 +69,10 @@ argument_specs:
         type: int
         default: 443
         description: The HTTPS port. An ACME server connects only to port 443.
+      jupyterhub_auto_update:
+        type: bool
+        default: true
+        description: Whether a hub with HTTPS upgrades itself, its proxy and Caddy every week, while nobody uses it.
       jupyterhub_domain:
         type: str
         default: ""

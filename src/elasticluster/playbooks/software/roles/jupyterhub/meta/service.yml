@@ -10,8 +10,8 @@ groups:
       data: [/var/lib/jupyterhub]
     footprint_if:
       jupyterhub_https:
-        services: [jupyterhub-https.service]
-        files: [/etc/systemd/system/jupyterhub-https.service]
+        services: [jupyterhub-https.service, jupyterhub-update.timer, jupyterhub-update.service]
+        files: [/etc/systemd/system/jupyterhub-https.service, /etc/systemd/system/jupyterhub-update.*]
         data: [/var/lib/jupyterhub-https, /var/lib/private/jupyterhub-https]
   jupyterhub_worker: {pull: true} # has the notebooks' Python
 answers: jupyterhub

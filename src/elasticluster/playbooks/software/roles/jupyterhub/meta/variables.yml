@@ -2,7 +2,8 @@
 conda_micromamba: &hub {groups: [jupyterhub]}
 conda_mirror: *hub
 jupyterhub_acme_*: {groups: [jupyterhub], requires: [jupyterhub_https, jupyterhub_domain], unless: [jupyterhub_certificate]}
-jupyterhub_certificate: &https {groups: [jupyterhub], requires: [jupyterhub_https]}
+jupyterhub_auto_update: &https {groups: [jupyterhub], requires: [jupyterhub_https]}
+jupyterhub_certificate: *https
 jupyterhub_domain: *https
 jupyterhub_https: *hub
 jupyterhub_https_port: *https

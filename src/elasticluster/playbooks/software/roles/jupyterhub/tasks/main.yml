@@ -1,4 +1,13 @@
 ---
+- name: Hold the automatic updates # their copy of the hub would lack what this run installs
+  elasticluster_script:
+    name: auto-update.sh
+    args: [hold, "{{ jupyterhub_hold_file }}"]
+  changed_when: false
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_is_due
+
 - name: Install JupyterHub
   ansible.builtin.include_tasks: install.yml
   when:
@@ -37,6 +46,12 @@
 
 - name: Set up JupyterHub
   ansible.builtin.include_tasks: hub.yml
+  when:
+    - jupyterhub_is_hub
+    - jupyterhub_is_due
+
+- name: Set up the automatic updates
+  ansible.builtin.include_tasks: auto-update.yml
   when:
     - jupyterhub_is_hub
     - jupyterhub_is_due

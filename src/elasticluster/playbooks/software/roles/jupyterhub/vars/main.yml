@@ -37,6 +37,22 @@ jupyterhub_provider:
 jupyterhub_secret_file: /etc/jupyterhub/oidc-secret # also in files/elasticluster_hub/openid.py
 jupyterhub_probe: curl --disable --silent --show-error --fail --noproxy 127.0.0.1 http://127.0.0.1:8000/hub/health
 
+jupyterhub_upgrade: # see Request in files/upgrade.py
+  update_id: "{{ common_update_id | default('') | string }}"
+  always: "{{ common_upgrade_packages | default(false) | bool }}"
+  hub: "{{ jupyterhub_prefix }}"
+  installer: "{{ lookup('ansible.builtin.file', 'environment.sh') }}"
+  index_url: "{{ jupyterhub_index_url }}"
+  requirements: "{{ jupyterhub_requirements + jupyterhub_oidc_requirements }}"
+  packages: "{{ jupyterhub_packages }}"
+  proxy: "{{ {'prefix': jupyterhub_proxy_prefix, 'pins': jupyterhub_proxy_spec.dependencies} }}"
+  caddy: "{{ {'prefix': jupyterhub_caddy_prefix, 'pins': jupyterhub_caddy_spec.dependencies} }}"
+  conda_mirror: "{{ conda_mirror | default('') }}"
+  proxy_url: "{{ common_proxy_url | default('') }}"
+  probe: "{{ jupyterhub_probe }}"
+jupyterhub_updates_itself: "{{ jupyterhub_https | bool and jupyterhub_auto_update | bool }}"
+jupyterhub_hold_file: /run/elasticluster-hub-setup # also in files/auto_update.py
+
 jupyterhub_https_directory: /etc/jupyterhub/https # also in files/https.py
 jupyterhub_certificate_source: "{{ 'files' if jupyterhub_certificate else 'acme' if jupyterhub_domain else 'self-signed' }}"
 # With ACME, the self-signed certificate serves requests for the node's address.
