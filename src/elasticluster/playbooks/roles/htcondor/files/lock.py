@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 from elasticluster.playbooks.nodelib import output, run
 from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Scheduler, stop_jobs
+from elasticluster.playbooks.roles.htcondor.files.holds import IS_OURS
 from elasticluster.playbooks.roles.htcondor.files.query import COMPLETED, HELD, IDLE, REMOVED, parse_ads
 
 REASON = "The owner's account was locked"
@@ -26,7 +27,7 @@ def list_jobs() -> Iterator[Job]:
 def take_over_holds(users: list[str]) -> None:
     """Change the reason of the holds that `resume --release` would end."""
     owners = f'stringListMember(Owner, "{",".join(users)}")'
-    constraint = f'{owners} && JobStatus == {HELD} && regexp("^Held by ElastiCluster", HoldReason)'
+    constraint = f"{owners} && JobStatus == {HELD} && {IS_OURS}"
     run("condor_qedit", "-constraint", constraint, "HoldReason", f'"{REASON}"', timeout=60)  # or none matches
 
 
