@@ -52,5 +52,6 @@ def test_jobs_from_all_users_are_counted(tmp_path: Path) -> None:
         "workers": {},
         "problems": [],
         "notes": [],
+        "held_jobs": [],
         "partitions": [{"name": "queue", "state": "up", "running": 2, "pending": 4}],
     }

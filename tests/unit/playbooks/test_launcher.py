@@ -31,11 +31,11 @@ def root(tmp_path, monkeypatch):
 
 
 def install(script, path="work/job.sh", directives=("#SBATCH",)):
-    """Return the wrapper and the ignored directives."""
+    """Return the wrapper."""
     root, source = Path.cwd().parent, Path(launcher.__file__).read_text()
-    command, ignored = install_script(root, {"directives": directives}, path, script, source)
+    command = install_script(root, {"directives": directives}, path, script, source)
     (root / "command").write_text(json.dumps(command))
-    return next((root / "wrapper").iterdir()), ignored
+    return next((root / "wrapper").iterdir())
 
 
 def start(program, **options):
@@ -49,14 +49,14 @@ def read_exit_code(root):
 
 @pytest.mark.parametrize("send", [os.kill, os.killpg])
 def test_signal_is_delivered_to_the_job_script_exactly_once(send):
-    with start(install(COUNT_SIGNALS)[0]) as job:
+    with start(install(COUNT_SIGNALS)) as job:
         assert poll(Path("ready").exists, 60)
         send(job.pid, signal.SIGRTMIN)
     assert (job.returncode, Path("log").read_text()) == (0, "once\n")
 
 
 def test_signal_sent_during_startup_is_delivered_to_the_job_script_exactly_once(root):
-    wrapper, _ = install(COUNT_SIGNALS)
+    wrapper = install(COUNT_SIGNALS)
     source = (root / "launcher.py").read_text()
     slow = source.replace(
         "self._witness = os.fork()", "time.sleep(1); self._witness = os.fork()"
@@ -70,12 +70,12 @@ def test_signal_sent_during_startup_is_delivered_to_the_job_script_exactly_once(
 
 
 def test_scheduler_sees_the_signal_that_killed_the_script(root):
-    assert start(install("kill -TERM $$")[0]).wait() == -signal.SIGTERM
+    assert start(install("kill -TERM $$")).wait() == -signal.SIGTERM
     assert read_exit_code(root) == 143
 
 
 def test_script_does_not_outlive_a_killed_launcher():
-    with subprocess.Popen([install("mkfifo alive; exec sleep 600 >alive")[0]]) as job:
+    with subprocess.Popen([install("mkfifo alive; exec sleep 600 >alive")]) as job:
         assert poll(Path("alive").exists, 60)
         with Path("alive").open() as alive:
             assert poll(
@@ -86,7 +86,7 @@ def test_script_does_not_outlive_a_killed_launcher():
 
 
 def test_stderr_is_merged_into_the_log_in_order_and_also_saved_separately(root):
-    start(install("for n in {1..2000}; do echo $n >&$((n % 3 ? 1 : 2)); done; seq 2001 50000")[0]).wait()
+    start(install("for n in {1..2000}; do echo $n >&$((n % 3 ? 1 : 2)); done; seq 2001 50000")).wait()
     assert Path("log").read_text().split() == [*map(str, range(1, 50001))]
     assert (root / "tasks/0.err").read_text().split() == [*map(str, range(3, 2001, 3))]
 
@@ -94,7 +94,7 @@ def test_stderr_is_merged_into_the_log_in_order_and_also_saved_separately(root):
 @pytest.mark.parametrize("ignored", [(), (signal.SIGPIPE, signal.SIGHUP, signal.SIGINT)])
 def test_launcher_preserves_the_scripts_environment_umask_signals_and_open_files(ignored):
     Path("startup").write_text("echo startup")
-    wrapper, _ = install(
+    wrapper = install(
         "#!/bin/bash\ngrep -E '^(Sig[IB]|Umask)' /proc/self/status; ls /proc/self/fd; env | sort"
     )
     logs = []
@@ -107,46 +107,30 @@ def test_launcher_preserves_the_scripts_environment_umask_signals_and_open_files
 
 
 def test_resubmitted_job_does_not_overwrite_the_original_exit_code(root):
-    wrapper, _ = install('exit "$ROUND"')
+    wrapper = install('exit "$ROUND"')
     for number in "12":
         assert start(wrapper, env={"ELASTICLUSTER_JOB": number, "ROUND": number}).wait() == int(number)
     assert read_exit_code(root) == 1
 
 
 def test_resubmitted_job_uses_its_new_arguments(root):
-    wrapper, _ = install('echo "$@"')
+    wrapper = install('echo "$@"')
     (root / "command").write_text(json.dumps([*json.loads((root / "command").read_text()), "first"]))
     assert subprocess.check_output([wrapper], env={"ELASTICLUSTER_JOB": "1"}) == b"first\n"
     assert subprocess.check_output([wrapper, "second"], env={"ELASTICLUSTER_JOB": "2"}) == b"second\n"
 
 
 def test_requeued_job_runs_the_originally_submitted_script():
-    wrapper, _ = install("rm -f job.sh; exit 3")
+    wrapper = install("rm -f job.sh; exit 3")
     assert [start(wrapper).wait(), start(wrapper).wait()] == [3, 3]
 
 
 def test_path_given_to_the_scheduler_points_to_the_user_script_once_the_job_starts():
-    wrapper, _ = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
+    wrapper = install('cmp "$SUBMITTED" "$0"', "work/jobs/1 a.sh")
     with present_as_script(str(wrapper)) as path:
         assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)
         assert start(wrapper, env={"SUBMITTED": path}).wait() == 0
     assert Path(path).resolve() == Path("jobs/1 a.sh").resolve()
-
-
-@pytest.mark.parametrize(
-    ("line", "ignored"),
-    [
-        ('#BSUB -J "sweep[1-4]"', ["#BSUB"]),
-        ("#$-cwd", ["#$"]),
-        ("#OAR -l nodes=1", ["#OAR"]),
-        ("# @ job_type = serial", ["# @"]),
-        ("#flux: -N1", ["#flux:"]),
-        ("#BSUB -n 1\n#SBATCH -n 1", []),
-        ("# @author someone\n#$HOME is shared", []),
-    ],
-)
-def test_directives_for_other_schedulers_are_reported(line, ignored):
-    assert install(f"{line}\ntrue")[1] == ignored
 
 
 @pytest.mark.parametrize(
@@ -179,4 +163,4 @@ os.set_blocking(1, False)
 while not os.get_blocking(1):
     time.sleep(0.01)
 """
-    assert start(install(script)[0]).wait(60) == 0
+    assert start(install(script)).wait(60) == 0

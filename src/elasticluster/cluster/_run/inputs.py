@@ -61,7 +61,7 @@ def check_directives(path: str, script: str, accepted: Sequence[str]) -> None:
     """Reject a script whose directives are all for schedulers other than the one that reads `accepted`."""
     own_text = script.partition("<<")[0]  # a here-document may hold a script for another cluster
     first = DIRECTIVE_RE.search(own_text)
-    if first and not {*DIRECTIVE_RE.findall(script)} & {*accepted}:
+    if first and not {*DIRECTIVE_RE.findall(own_text)} & {*accepted}:
         line = own_text.count("\n", 0, first.start()) + 1
         remedy = f"Rewrite them as {accepted[0]} lines" if accepted else "Remove them"
         raise UsageError(
