@@ -123,3 +123,22 @@ def test_added_package_keeps_virtual_environments_working_on_all_nodes(new_user,
         assert user.ssh(f"srun {probe}", "conda") == on_frontend
     finally:
         user.run("stop", "--yes", "--force", "conda")
+
+
+def test_environment_from_a_baked_image_is_reused_and_can_be_changed(new_user, engine):
+    user = new_user("conda")
+    values = {"image": slurm_image(engine.api), "certificates": HOST_CERTIFICATES, "mode": "push"}
+    user.configure(
+        SLURM.format(packages="python=3.13", **values).replace("compute_nodes=0", "compute_nodes=1")
+    )
+    user.ok("bake", "conda", timeout=1200)
+    try:
+        user.ok("start", "conda", timeout=1200)
+        user.ssh("test /opt/conda-env/elasticluster-lock.json -ot /etc/machine-id", "conda")
+        user.configure(SLURM.format(packages="toolz", **values).replace("compute_nodes=0", "compute_nodes=1"))
+        user.ok("setup", "conda", timeout=1200)
+        probe = "python -c 'import sys, toolz; print(sys.version_info[1])'"
+        assert user.ssh(f"{probe} && srun {probe}", "conda").split() == ["13", "13"]
+    finally:
+        user.run("stop", "--yes", "--force", "conda")
+        user.run("bake", "conda", "--remove")

@@ -70,6 +70,15 @@ def test_python_stays_until_another_is_named(frontend, tmp_path):
 
 
 @pytest.mark.full
+def test_no_package_switches_to_the_free_threaded_python_of_the_same_version(frontend):
+    frontend.install("python=3.13.1")
+    frontend.install("python>=3.13.2")
+    assert frontend.run("python_abi=3.13=*_cp313t").returncode
+    frontend.python("-m", "pip", "--version")
+    assert frontend.versions.python == "3.13.* *_cp313"
+
+
+@pytest.mark.full
 def test_named_python_gets_all_packages_and_a_working_pip(frontend):
     frontend.install("python=3.13", "toolz")
     frontend.install("python=3.12", "toolz", OLD_PACKAGE)
@@ -106,7 +115,7 @@ def test_worker_from_an_image_gets_the_versions_of_the_frontend(frontend, tmp_pa
 def test_python_of_an_image_does_not_restrict_a_new_cluster(frontend):
     frontend.install("python=3.13", is_image=True)
     frontend.install(OLD_PACKAGE)
-    assert frontend.versions.python == "3.12"
+    assert frontend.versions.python == "3.12.*"
 
 
 def test_interrupted_switch_is_completed_and_an_unfinished_copy_is_discarded(tmp_path):

@@ -48,6 +48,8 @@ os._exit(0)  # do not wait for the library's threads
 """
 
 
+_NAMES_PYTHON_RE = re.compile(r"(\S+::)?python(\s*[ =<>!~\[]|-freethreading|-gil)")
+_NOT_FREE_THREADED = "python[build='^.*[^t]$']"
 _AT_FDCWD, _RENAME_EXCHANGE = -100, 2  # renameat2(2)
 
 
@@ -56,20 +58,24 @@ class UnsolvableError(SystemExit):
 
 
 class Versions(NamedTuple):
-    """Package versions, as ``NAME==VERSION``."""
+    """An environment's versions.
+
+    Attributes:
+        conda, pip: the packages, as ``NAME==VERSION``.
+        python: a pattern for the Pythons that can load its packages, such as ``3.12.*`` or
+            ``3.14.* *_cp314``, which excludes the free-threaded build. It is empty without Python.
+    """
 
     conda: list[str]
     pip: list[str]
+    python: str = ""
 
-    @property
-    def python(self) -> str:
-        """Python's minor version, such as ``3.13``, or an empty string."""
-        matches = (re.match(r"python==(\d+\.\d+)", pin) for pin in self.conda)
-        return next((match[1] for match in matches if match), "")
+    def has_python(self, pattern: str) -> bool:
+        return pattern in (self.python, self.python.partition(" ")[0])
 
     def contradicts(self, other: Versions) -> bool:
         """Return whether a package that both have is at different versions."""
-        for ours, theirs in zip(self, other):  # noqa: B905 - Python 3.9
+        for ours, theirs in ((self.conda, other.conda), (self.pip, other.pip)):
             names = {pin.partition("==")[0] for pin in theirs}
             if any(pin.partition("==")[0] in names for pin in {*ours} - {*theirs}):
                 return True
@@ -136,12 +142,13 @@ class Installer:
         """Install the packages without changing an existing environment, and return their directory.
 
         Args:
-            python: the minor version to use, if any.
+            python: the pattern for Python, if any; see :class:`Versions`.
         """
         directory = get_sibling(self.prefix, "next")
         remove(directory)
+        installed = list_versions(self.prefix)
         # micromamba cannot move installed packages to another Python without its cache of them.
-        if (self.prefix / LOCK_FILE).exists() and list_versions(self.prefix).python in ("", python):
+        if (self.prefix / LOCK_FILE).exists() and (not installed.python or installed.has_python(python)):
             link_copy(self.prefix, directory)
         else:
             (directory / "conda-meta").mkdir(parents=True)
@@ -157,8 +164,10 @@ class Installer:
             directory = directory.rename(self.prefix)
 
         Path("constraints.txt").write_text("\n".join(pins.pip))
-        conda_pins = [*pins.conda, *([f"python {python}.*"] if python else [])]
-        command = self._prepare("install", self.prefix, self._spec, conda_pins)
+        conda_pins = [*pins.conda, *([f"python {python}"] if python else [])]
+        kept = ["python"] if python and installed.python else []  # or a conflict is solved by removing it
+        spec = {**self._spec, "dependencies": [*kept, *self._spec["dependencies"]]}
+        command = self._prepare("install", self.prefix, spec, conda_pins)
         try:
             self._run_in(directory, "install the conda packages", *command)
             if (directory / "bin/python").exists():
@@ -171,16 +180,16 @@ class Installer:
     def allows(self, python: str) -> bool:
         """Return whether the versions of Python that the request itself names include this one."""
         entries = (entry for entry in self._spec["dependencies"] if isinstance(entry, str))
-        named = [entry for entry in entries if re.match(r"(\S+::)?python\s*[ =<>!~\[]", entry)]
+        named = [entry for entry in entries if _NAMES_PYTHON_RE.match(entry)]
         try:
-            return not named or bool(self.solve([*named, f"python {python}.*"]))
+            return not named or bool(self.solve(named, f"python {python}"))
         except UnsolvableError:
             return False
 
-    def solve(self, dependencies: list[Any] | None = None) -> str:
-        """Return the Python version that a new environment would get."""
+    def solve(self, dependencies: list[str] | None, pin: str) -> str:
+        """Return the Python version that a new environment would get; by default, with all packages."""
         spec = {**self._spec, "dependencies": dependencies or self._spec["dependencies"]}
-        command = self._prepare("create", Path("trial").absolute(), spec, [])
+        command = self._prepare("create", Path("trial").absolute(), spec, [pin])
         plan = run_step("install the conda packages", *command, "--dry-run")
         match = re.search(r"^\s*\+ python\s+(\d+\.\d+)", plan, re.MULTILINE)
         return match[1] if match else ""
@@ -234,7 +243,15 @@ def list_versions(prefix: Path) -> Versions:
     installers = prefix.glob("lib/python*/site-packages/*.dist-info/INSTALLER")
     from_pip = (path.parent for path in installers if path.read_text().strip() == "pip")
     from_index = {path.stem for path in from_pip if not (path / "direct_url.json").exists()}
-    return Versions(conda, sorted("==".join(name.rsplit("-", 1)) for name in from_index))
+    pip = sorted("==".join(name.rsplit("-", 1)) for name in from_index)
+    builds = (path.stem for path in prefix.glob("conda-meta/python-[0-9]*.json"))
+    abi = re.search(r"_cp\d+t?$", next(builds, ""))
+    return Versions(conda, pip, find_python(conda) + (f" *{abi[0]}" if abi else ""))
+
+
+def find_python(conda: list[str]) -> str:
+    matches = (re.match(r"python==(\d+\.\d+)", pin) for pin in conda)
+    return next((f"{match[1]}.*" for match in matches if match), "")
 
 
 def lacks_checkouts(prefix: Path) -> bool:
@@ -251,7 +268,8 @@ def parse_lock(text: str) -> dict[str, Any]:
 
 
 def get_versions(lock: dict[str, Any]) -> Versions:
-    return Versions(next(iter(lock.values()), []), lock.get("pip", []))
+    conda: list[str] = next(iter(lock.values()), [])
+    return Versions(conda, lock.get("pip", []), lock.get("python") or find_python(conda))
 
 
 def hash_value(value: object) -> str:
@@ -270,7 +288,8 @@ def build_freely(installer: Installer, locks: list[dict[str, Any]]) -> Path:
             return installer.build(python, unpinned)
         except UnsolvableError as error:
             if is_used:
-                raise SystemExit(f"{error}\n{explain_conflict(python, installer.solve())}") from None
+                needed = installer.solve(None, _NOT_FREE_THREADED)
+                raise SystemExit(f"{error}\n{explain_conflict(python.partition('.*')[0], needed)}") from None
     return installer.build("", unpinned)
 
 
@@ -293,16 +312,17 @@ def update(prefix: Path, request: dict[str, Any]) -> dict[str, Any]:
     if model := next((lock for lock in locks if digest in lock or lock.get("spec") == spec), None):
         python = get_versions(model).python  # other hardware may need other builds, but not another Python
         pins = next((get_versions(lock) for lock in locks if digest in lock), pins)
-        pins = pins if pins.python == python else Versions([], [])
-    installed = get_versions(own)
-    is_usable = digest in own and python in ("", installed.python) and not lacks_checkouts(prefix)
-    if is_usable and (own.get("pins") == hash_value(pins) or not installed.contradicts(pins)):
+        pins = pins if pins.has_python(python) else Versions([], [])
+    installed = list_versions(prefix)
+    is_usable = digest in own and (not python or installed.has_python(python)) and not lacks_checkouts(prefix)
+    if is_usable and (own.get("pins") == hash_value(pins) or not get_versions(own).contradicts(pins)):
         return {"changed": False}
 
     with tempfile.TemporaryDirectory(prefix=".conda-", dir=prefix.parent) as scratch:
         os.chdir(scratch)
         try:
             installer = Installer(prefix, request)
+            python = installed.python if installed.has_python(python) else python
             directory = installer.build(python, pins) if model else build_freely(installer, locks)
         except SystemExit as error:
             if not is_usable:
@@ -311,7 +331,8 @@ def update(prefix: Path, request: dict[str, Any]) -> dict[str, Any]:
             warning = f"the versions of the conda packages differ from the other nodes': {cause}"
             return {"changed": False, "elasticluster_warning": warning}
     versions = list_versions(directory)
-    lock = {digest: versions.conda, "pip": versions.pip, "spec": spec, "pins": hash_value(pins)}
+    lock = {digest: versions.conda, "pip": versions.pip, "python": versions.python}
+    lock.update(spec=spec, pins=hash_value(pins))
     (directory / LOCK_FILE).write_text(json.dumps(lock))
     if directory != prefix:
         switch(prefix, directory)
