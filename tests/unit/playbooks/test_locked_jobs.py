@@ -10,6 +10,7 @@ from elasticluster.playbooks.nodelib import Result
 from elasticluster.playbooks.roles.common.files import locked_jobs
 from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Scheduler, stop_jobs
 from elasticluster.playbooks.roles.pbspro.files import lock as pbs
+from elasticluster.playbooks.roles.slurm.files import lock as slurm
 
 
 class Queue:
@@ -67,3 +68,19 @@ def test_openpbs_holds_whole_arrays_and_cancels_their_running_subjobs(monkeypatc
         "1[1].a": True,
         "2.a": False,
     }
+
+
+@pytest.mark.parametrize(
+    ("table", "installed"),
+    [
+        ("#SCRON -t 5\n\n@daily true\n", ["#SCRON -t 5\n\n#DISABLED: @daily true\n"]),
+        ("#DISABLED: @daily true\n", []),
+        ("no crontab for alan\n", []),
+    ],
+)
+def test_only_the_active_entries_of_a_scrontab_are_disabled(monkeypatch, table, installed):
+    tables = []
+    monkeypatch.setattr(slurm, "run", lambda *_command, **_options: Result(0, table, "", "", timed_out=False))
+    monkeypatch.setattr(slurm, "output", lambda *_command, stdin, **_options: tables.append(stdin))
+    assert slurm.disable_table("alan") == bool(installed)
+    assert tables == installed

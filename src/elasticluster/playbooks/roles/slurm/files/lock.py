@@ -31,7 +31,8 @@ def list_jobs(seen: set[str]) -> Iterator[Job]:
 
 def disable_table(user: str) -> bool:
     """Turn the entries of a user's scrontab into comments, and return whether there were any."""
-    table = run("scrontab", "-u", user, "-l", timeout=30).stdout  # it fails if there is none
+    listing = run("scrontab", "-u", user, "-l", timeout=30)
+    table = "" if listing.error or listing.stdout.startswith("no crontab for") else listing.stdout
     disabled = re.sub(r"(?m)^(?=[ \t]*[^#\s])", DISABLED, table)
     if disabled != table:
         output("scrontab", "-u", user, "-", stdin=disabled, timeout=30)
