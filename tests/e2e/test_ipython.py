@@ -168,7 +168,7 @@ class TestDashboard:
         assert dashboard.read("#jobs .owner") == ["debian"] * 3
         assert dashboard.read("#jobs .state") == ["running", "waiting", "waiting"]
         assert dashboard.read("#jobs .hosts") == ["compute001", "", ""]
-        assert dashboard.read("#jobs .reason") == ["", "Resources", "JobHeldUser"]
+        dashboard.expect("#jobs .reason", "", "Resources", "JobHeldUser")
         assert dashboard.read("#jobs img") == []
         cluster.ssh(f"scancel {job}", "ipython")
 
