@@ -14,7 +14,7 @@ MAX_PARAMETERS = 6
 
 DOCUMENTED_SIGNATURES = {
     "build_spec": 7,  # receives the positional arguments of Node() and Cluster.add_node()
-    "copy_files": 7,  # receives the arguments of Cluster.upload() and Cluster.download()
+    "copy_files": 8,  # receives the arguments of Cluster.upload() and Cluster.download()
     # Users' programs call or override these, also by position: how many parameters besides self.
     "AbstractCloudProvider.start_instance": 10,
     "AnsibleSetupProvider.__init__": 8,
@@ -31,7 +31,7 @@ DOCUMENTED_SIGNATURES = {
     "OpenStackCloudProvider.__init__": 8,
     "Run.create": 9,
     "Run.rerun": 9,
-    "start": 8,  # elasticluster.start()
+    "start": 9,  # elasticluster.start()
 }
 
 MAY_PRINT_AND_EXIT = (

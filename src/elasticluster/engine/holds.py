@@ -7,7 +7,8 @@ from collections.abc import Collection, Sequence
 
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.inspection.summary import was_set_up
-from elasticluster.engine.interfaces.holds import HeldJob, HoldAction, JobHolder
+from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
+from elasticluster.engine.interfaces.systems import JobHolder
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ElastiClusterError, ReadinessError

@@ -135,6 +135,7 @@ SAMPLES = {
         REPLIES["list_changes"],
         {
             "entries": [ENTRY],
+            "elsewhere": [ENTRY],
             "digest": "d",
             "unreadable": {"a": "b"},
             "directory": "/w",

@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Literal, Protocol, TypeAlias, runtime_checkable
+from typing import Literal, TypeAlias
 
 from elasticluster.naming import format_names
-
-if TYPE_CHECKING:
-    from elasticluster.engine.interfaces.systems import Ask
-    from elasticluster.model import ClusterRecord
 
 HoldAction: TypeAlias = Literal["pause", "recover", "list", "release"]
 HoldCause: TypeAlias = Literal["interrupted", "lost_workers"]
@@ -40,16 +36,6 @@ class HeldJob:
     def number(self) -> str:
         """The ID without an array task's index."""
         return re.split(r"\D", self.id)[0]
-
-
-@runtime_checkable
-class JobHolder(Protocol):
-    """A setup provider whose batch systems can hold interrupted jobs."""
-
-    def control_holds(
-        self, cluster: ClusterRecord, ask: Ask, action: HoldAction, jobs: Collection[HeldJob]
-    ) -> Sequence[HeldJob]:
-        """Run an action on each controller, and return the jobs that it has listed or released."""
 
 
 def format_job_ids(jobs: Collection[HeldJob]) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, TypeAlias, runtime_checkable
 
 from elasticluster._util.remote import RemoteCommand
-from elasticluster.engine.interfaces.holds import HeldJob
+from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
 from elasticluster.model import ClusterRecord, Json
 
 SizeLookup: TypeAlias = Callable[[str], Mapping[str, Json] | None]
@@ -102,6 +102,16 @@ class StoredData:
     description: str
     nodes: tuple[str, ...]
     movable: bool = False
+
+
+@runtime_checkable
+class JobHolder(Protocol):
+    """A setup provider whose batch systems can hold interrupted jobs."""
+
+    def control_holds(
+        self, cluster: ClusterRecord, ask: Ask, action: HoldAction, jobs: Collection[HeldJob]
+    ) -> Sequence[HeldJob]:
+        """Run an action on each controller, and return the jobs that it has listed or released."""
 
 
 @runtime_checkable
