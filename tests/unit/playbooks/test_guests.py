@@ -315,6 +315,15 @@ def test_address_does_not_take_a_similar_name_from_an_earlier_class(assign):
     assert [*assign(["maria@student.example"], cluster="second")] == ["maria2"]
 
 
+def test_name_alone_identifies_a_student_only_in_the_same_class(assign):
+    spring = assign(["Wei Li", "Ada Lovelace", "Alan Turing"])
+    continued = assign(["Wei Li", "Ada Lovelace", "Grace Hopper"], cluster="second")
+    assert len(continued.items() & spring.items()) == 2
+    fall = assign(["Wei Li", "Alan Turing", "Emmy Noether", "Kurt Goedel"], cluster="third")
+    assert {*fall.values()}.isdisjoint(spring.values())
+    assert "in a `Username` column" in assign.output
+
+
 def test_changed_address_is_reported_and_the_advice_restores_the_account(assign):
     before = assign(["Ada Lovelace,al@old.example"])
     assert [*assign(["Ada Lovelace,ada@new.example"])] == ["ada"]

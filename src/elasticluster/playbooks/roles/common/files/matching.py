@@ -122,6 +122,7 @@ class Matcher:
         self._entries = entries
         self._words = {name: simplify(entry.get("name", "")) for name, entry in entries.items()}
         self._current = {name for name in entries if entries[name]["active"]}
+        self._continued: set[str | None] = set()
         self._classmates = {name for name in self._current if entries[name]["cluster"] == cluster}
 
     def match(self, rows: list[Entry]) -> tuple[dict[str, Entry], list[Entry]]:
@@ -129,6 +130,7 @@ class Matcher:
         people = [row for row in rows if SKIPPED not in row]
         known: dict[str, Entry] = {}
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
+        self._continued = self._list_continued_classes([person["words"] for person in left])
         for is_same in self._list_tests(people):
             free = [name for name in self._entries if name not in known and name not in self.held]
             found = [(person, self._select(person, free, is_same)) for person in left]
@@ -155,13 +157,35 @@ class Matcher:
         return {name: known[name] for name in known if name not in self.held}, left
 
     def _select(self, person: Entry, names: list[str], is_same: Callable[[Entry, str], bool]) -> list[str]:
-        """Return the accounts that pass a test, and are not those of another class's numbered guests."""
+        """Return the accounts that pass a test, and are not those of a stranger in another class."""
         found = ((name, self._entries[name]) for name in names if is_same(person, name))
         return [
             name
             for name, entry in found
-            if has_same_key(person, entry) or not is_in_other_class(person, entry)
+            if has_same_key(person, entry)
+            or not (is_in_other_class(person, entry) or self._is_namesake(person, name))
         ]
+
+    def _list_continued_classes(self, roster: list[str | None]) -> set[str | None]:
+        """Return the classes that have too many names in common with the roster for that to be chance."""
+        names = set(roster)
+        sizes = Counter(entry.get("class") for entry in self._entries.values())
+        shared = Counter(
+            entry.get("class") for name, entry in self._entries.items() if self._words[name] in names
+        )
+        return {
+            label
+            for label, count in shared.items()
+            if count > min(sizes[label], len(roster)) / 2 and count >= min(2, len(roster))
+        }
+
+    def _is_namesake(self, person: Entry, name: str) -> bool:
+        """Return whether a person has nothing but their name in common with a member of another class."""
+        entry = self._entries[name]
+        if entry.get("class") in (person.get("class"), *self._continued):
+            return False
+        is_claimed = person.get("login") == name or share_identifier(person, entry)
+        return person["words"] == self._words[name] and not is_claimed
 
     def _is_shared(self, name: str, found: list[tuple[Entry, list[str]]]) -> bool:
         """Return whether an account is that of namesakes whom an earlier release took for one person."""

@@ -18,9 +18,10 @@ def list_jobs() -> Iterator[Job]:
     held = {job.id for job in query_jobs("hu")}  # a job that only waits for another has the state hqw too
     for element in qstat().iter("job_list"):
         job, user = parse_job(element), element.findtext("JB_owner", "")
-        if job.is_pending and job.id not in held:
+        has_started = not job.is_pending or "R" in job.state  # qmaster does not save a requeued job's hold
+        if not has_started and job.id not in held:
             yield Job(job.number, user, is_running=False)
-        elif not job.is_pending and "d" not in job.state:
+        elif has_started and "d" not in job.state:
             yield Job(job.id, user, is_running=True)
 
 
