@@ -324,6 +324,23 @@ def test_name_alone_identifies_a_student_only_in_the_same_class(assign):
     assert "in a `Username` column" in assign.output
 
 
+@pytest.mark.parametrize("old", ["John Smith,john@a.example", "john@a.example"])
+def test_user_name_does_not_claim_an_account_whose_name_an_earlier_class_derived(assign, old):
+    before = assign([old])
+    assert {*assign(["Username,Status", "john,Enrolled"], cluster="second").values()}.isdisjoint(
+        before.values()
+    )
+
+
+def test_series_of_names_does_not_identify_the_guests_of_a_new_class(assign):
+    names = ["pupil01", "pupil02", "pupil03"]
+    before = assign(names)
+    assert assign(names) == before
+    after = assign(names, cluster="second")
+    assert ([*after], {*after.values()} & {*before.values()}) == (names, set())
+    assert "global_var_common_class=" in assign.output
+
+
 def test_changed_address_is_reported_and_the_advice_restores_the_account(assign):
     before = assign(["Ada Lovelace,al@old.example"])
     assert [*assign(["Ada Lovelace,ada@new.example"])] == ["ada"]

@@ -263,6 +263,11 @@ def test_status_without_a_known_heading_skips_its_row_with_a_warning(header, sta
         ("Dropped", "", "x"),
         ("Withdrawn", "0", "1"),
         ("Status", "Enrolled from waitlist", "On waitlist"),
+        ("Status", "Enrolled (was waitlisted)", "Registered - withdrawn"),
+        ("Status", "Enrolled - waiting for payment", "Waiting for a seat"),
+        ("Status", "Re-enrolled after withdrawal", "Not current"),
+        ("Enrl Status", "Registered (Add/Drop)", "Concluded"),
+        ("Status", "Not dropped", "Cancelled"),
     ],
 )
 def test_status_is_read_together_with_its_heading(heading, present, absent):
@@ -274,12 +279,18 @@ def test_status_is_read_together_with_its_heading(heading, present, absent):
     [
         "Email,Quiz 1\nada@example.org,Dropped\nalan@example.org,7.5",
         "Email,Status,Lab 3\nada@example.org,Enrolled,Cancelled\nalan@example.org,Enrolled,",
+        "Email,Meal plan\nada@example.org,Cancelled\nalan@example.org,Full",
         "Email,Payment status\nada@example.org,Declined\nalan@example.org,Paid",
         "Ada,Drop,ada@example.org\nAlan,Kay,alan@example.org",
     ],
 )
 def test_word_that_is_not_a_status_locks_nobody_out(text):
     assert list_accounts(text) == ["ada", "alan"]
+
+
+def test_other_kind_of_status_does_not_hide_that_a_student_has_dropped():
+    text = "Email,Status,Note\nada@example.org,Undergraduate,\nalan@example.org,Graduate,Dropped"
+    assert list_accounts(text) == ["ada"]
 
 
 def test_column_of_statuses_can_be_named_or_ignored():

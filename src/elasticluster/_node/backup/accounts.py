@@ -12,7 +12,7 @@ from typing import Any
 from elasticluster._node.backup.repository import STATE, Repository, Snapshot
 from elasticluster.playbooks.roles.common.files.classes import get_class, list_variants
 from elasticluster.playbooks.roles.common.files.guests import DIRECTORY, PEOPLE, load
-from elasticluster.playbooks.roles.common.files.matching import IDENTIFIERS, Matcher, is_numbered
+from elasticluster.playbooks.roles.common.files.matching import IDENTIFIERS, Matcher
 from elasticluster.playbooks.roles.common.files.owners import FIRST_GUEST_UID, HOME, PLACEHOLDER, PREFIX, find
 
 MANIFEST = STATE / "accounts.json"
@@ -46,7 +46,7 @@ def read_accounts(repository: Repository, snapshot: Snapshot) -> dict[str, Any]:
     """Return a backup's manifest. Before 3.0.0, it lacked the classes, which the assignments then supply."""
     manifest: dict[str, Any] = repository.read_json(snapshot.id, snapshot.manifest)
     users, path = manifest["users"].values(), str(HOME.resolve() / DIRECTORY / PEOPLE)
-    unknown = [user for user in users if is_numbered(user["person"]) and "class" not in user["person"]]
+    unknown = [user for user in users if user["person"] and "class" not in user["person"]]
     if unknown and repository.contains(snapshot.id, path):
         guests = _identify_guests(repository.read_json(snapshot.id, path))
         for user in users:
@@ -117,7 +117,13 @@ def _is_same_group(
 ) -> bool:
     """Each class has its own ``team1``. Other groups stay the same when people join or leave them."""
     classes = {user["person"].get("class") for user in old["users"].values()}
-    earlier = {successors.get(member) for member in old.get("members", {}).get(name, ())}
+    members = (
+        old["members"].get(name, ()) if "members" in old else successors
+    )  # before 3.0.0, it may be anyone
+    earlier = {successors.get(member) for member in members}
+    guests = {member for member in members if old["users"].get(member, {}).get("person")}
+    if "members" in old and guests and guests.isdisjoint(successors):  # its next members would be strangers
+        return False
     joined = (
         new["users"].get(member, {}) for member in new["members"].get(name, ()) if member not in earlier
     )

@@ -26,7 +26,13 @@ from elasticluster.setup.roster.columns import (
     simplify_heading,
 )
 from elasticluster.setup.roster.person import Person, build_person, normalize_id
-from elasticluster.setup.roster.status import find_plain_status, has_grades, is_status_heading, says_absent
+from elasticluster.setup.roster.status import (
+    find_plain_status,
+    has_grades,
+    is_about_enrollment,
+    is_status_heading,
+    says_absent,
+)
 from elasticluster.setup.roster.table import RosterError, Row
 
 COLUMN_KEYS = {
@@ -236,7 +242,10 @@ class Layout:
         if "status" in self._named:
             return
         unused = [position for position in self._positions if position not in self._roles]
-        self._statuses = [position for position in unused if is_status_heading(self._header.get(position))]
+        headed = [position for position in unused if is_status_heading(self._header.get(position))]
+        self._statuses = [
+            at for at in headed if is_about_enrollment(self._header.get(at), self._list_cells(at))
+        ]
         if not self._statuses:
             self._possible_statuses = [at for at in unused if not has_grades(self._list_cells(at))]
 

@@ -10,11 +10,11 @@ from elasticluster.setup.roster.table import Row
 
 # Headings, without accents, spaces and punctuation.
 _SUBJECT = (
-    "(student|participant|attendee|user|member|course|class|section|roster|reg|registration|enroll?(ment)?"
+    "(student|participant|attendee|user|member|course|class|section|roster|reg|registration|enroll?(ment)?|enrl"
     "|admission|booking|anmelde|anmeldungs|teilnahme|belegungs|zulassungs)*"
 )
 _STATUS_HEADING_RE = re.compile(
-    rf"(?!state$){_SUBJECT}(status|state)(code|desc(ription)?)?|enroll?ment|registration"
+    rf"(?!state$){_SUBJECT}(status|state)(code|desc(ription)?)?|enroll?ment|registration|adddrop"
     "|statut|estado|estatus|stato|situacao"
 )
 _PRESENT_HEADING_RE = re.compile("(is)?(enrolled|registered|admitted|active)|zugelassen|angemeldet")
@@ -24,12 +24,13 @@ _NO_RE = re.compile("no?|false|0|nein")
 
 _PLAIN = (
     "(web )?(drop(ped)?|withdr(awn|ew)|wait(ing)? ?list(ed)?|(un|not )enrolled|not admitted"
-    "|cancell?ed|inactive|suspended)"
+    "|inactive|suspended)"
 )
 _PLAIN_RE = re.compile(_PLAIN)
 _STATUS_RE = re.compile(
     rf"""^(w|wd|wf|wp|wl|dd|dw|dr)$ | \b(
         {_PLAIN.replace(" ", "[ ]")} | withdrawal | withdraw | waiting | left | removed | deleted | expelled
+        | cancell?ed | concluded | disabled | not[ ](current|active)
         | declined | denied | rejected | disenrolled | (de|un|not[ ])registered | not[ ](accepted|approved)
         | abgemeldet | abgelehnt | storniert | warteliste | exmatrikuliert | zuruckgetreten | gesperrt
         | nicht[ ](zugelassen|angemeldet) | desinscrite? | abandon\w* | liste[ ]d[ ]attente | refusee?
@@ -38,6 +39,11 @@ _STATUS_RE = re.compile(
     re.VERBOSE,
 )
 _PROMOTED_RE = re.compile(r"\b(from|off) (the )?wait(ing)? ?list\b")
+_PRESENT_RE = re.compile(r"(re ?)?(enrolled|registered|admitted)\b|(web registered|active|current)\b")
+_HISTORY_RE = re.compile(
+    r"\b((was|after|previously|formerly) (on )?(the )?\w+( list\w*)?|add drop|waiting for)\b"
+)
+_DENIAL_RE = re.compile("not (dropped|withdrawn|wait ?listed|suspended)")
 _GRADE_RE = re.compile(r"[\d.,/% ]+")
 _NAME_CELLS = 2
 
@@ -62,7 +68,14 @@ def says_absent(heading: str, cell: str) -> bool:
         return True
     if _ABSENT_HEADING_RE.fullmatch(heading) and _YES_RE.fullmatch(text):
         return True
-    return bool(_STATUS_RE.search(_PROMOTED_RE.sub("", text)))
+    if _PRESENT_RE.match(text):  # as in "Enrolled (was waitlisted)"
+        text = _HISTORY_RE.sub("", text)
+    return not _DENIAL_RE.fullmatch(text) and bool(_STATUS_RE.search(_PROMOTED_RE.sub("", text)))
+
+
+def is_about_enrollment(heading: str, cells: Iterable[str]) -> bool:
+    """Return False for a column of other statuses, such as "Undergraduate" and "Full-time"."""
+    return any(_PRESENT_RE.match(_simplify(cell)) or says_absent(heading, cell) for cell in cells)
 
 
 def find_plain_status(cells: Iterable[str]) -> str:

@@ -21,6 +21,7 @@ SKIPPED = "skipped"  # the only key of a row that creates no account; it has the
 ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for Windows-1252
 SIMILARITY = 0.8  # "Jon" resembles "John", but "Jane" does not
 NUMBERED_RE = re.compile(r"(?i)(guest|student|user|participant|train(ee|ing)?|seat|team|group)[ _-]?\d{1,4}")
+SERIES_RE = re.compile(r"(\D+)(\d{1,3})")
 
 
 def simplify(name: str) -> str:
@@ -79,7 +80,20 @@ def has_details(entry: Entry) -> bool:
 def is_numbered(entry: Entry) -> bool:
     """Return whether the only details are names such as ``guest01``, which every class uses again."""
     details = [entry[key] for key in ("name", *IDENTIFIERS) if key in entry]
-    return bool(details) and all(map(NUMBERED_RE.fullmatch, details))
+    return bool(details) and (entry.get("in_series") or all(map(NUMBERED_RE.fullmatch, details)))
+
+
+def mark_series(entries: Iterable[Entry]) -> None:
+    """Mark those whose only detail is a name from a series such as ``ws01``, ``ws02``, ``ws03``."""
+    series: dict[str, list[tuple[int, Entry]]] = {}
+    for entry in entries:
+        details = {entry[key].lower() for key in ("name", *IDENTIFIERS) if key in entry}
+        if len(details) == 1 and (match := SERIES_RE.fullmatch(details.pop())):
+            series.setdefault(match[1], []).append((int(match[2]), entry))
+    for members in series.values():
+        if {number for number, _ in members} >= {1, 2, 3}:
+            for _, entry in members:
+                entry["in_series"] = True
 
 
 def is_in_other_class(person: Entry, entry: Entry) -> bool:
@@ -120,6 +134,7 @@ class Matcher:
         self.held: dict[str, str] = {}
         self.ambiguous: list[str] = []
         self._entries = entries
+        mark_series(entries.values())
         self._words = {name: simplify(entry.get("name", "")) for name, entry in entries.items()}
         self._current = {name for name in entries if entries[name]["active"]}
         self._continued: set[str | None] = set()
@@ -130,6 +145,7 @@ class Matcher:
         people = [row for row in rows if SKIPPED not in row]
         known: dict[str, Entry] = {}
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
+        mark_series(left)
         self._continued = self._list_continued_classes([person["words"] for person in left])
         for is_same in self._list_tests(people):
             free = [name for name in self._entries if name not in known and name not in self.held]
@@ -167,25 +183,20 @@ class Matcher:
         ]
 
     def _list_continued_classes(self, roster: list[str | None]) -> set[str | None]:
-        """Return the classes that have too many names in common with the roster for that to be chance."""
+        """Return the classes that had more than half of the roster's names."""
         names = set(roster)
-        sizes = Counter(entry.get("class") for entry in self._entries.values())
         shared = Counter(
             entry.get("class") for name, entry in self._entries.items() if self._words[name] in names
         )
-        return {
-            label
-            for label, count in shared.items()
-            if count > min(sizes[label], len(roster)) / 2 and count >= min(2, len(roster))
-        }
+        return {label for label, count in shared.items() if count > len(roster) / 2}
 
     def _is_namesake(self, person: Entry, name: str) -> bool:
-        """Return whether a person has nothing but their name in common with a member of another class."""
+        """Return whether a person shares only their name or their account's with one of another class."""
         entry = self._entries[name]
-        if entry.get("class") in (person.get("class"), *self._continued):
+        if entry.get("class") in (person.get("class"), *self._continued) or not has_details(entry):
             return False
-        is_claimed = person.get("login") == name or share_identifier(person, entry)
-        return person["words"] == self._words[name] and not is_claimed
+        is_claimed = person.get("login") == name and person["words"] == self._words[name]
+        return not (is_claimed or share_identifier(person, entry))
 
     def _is_shared(self, name: str, found: list[tuple[Entry, list[str]]]) -> bool:
         """Return whether an account is that of namesakes whom an earlier release took for one person."""

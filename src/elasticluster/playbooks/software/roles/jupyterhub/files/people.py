@@ -40,7 +40,7 @@ def map_addresses(guests: Collection[str]) -> dict[str, str]:
 
 def has_sudo(user: str) -> bool:
     """Ask sudo, which also knows the rules that were added by hand."""
-    result = run("sudo", "--list", f"--other-user={user}", timeout=60)
+    result = run("env", "LC_ALL=C", "sudo", "--list", f"--other-user={user}", timeout=60)
     if "may run the following" in result.stdout:
         return True
     if not any(text in result.stdout + result.stderr for text in ("is not allowed", "unknown user")):
@@ -60,7 +60,7 @@ def assign_groups(
     }
 
 
-def list_creation_commands(request: Mapping[str, Any]) -> list[str]:
+def list_creation_commands(request: Mapping[str, Any], *, is_first: bool) -> list[str]:
     """Return the commands that create a teacher's account with an unused name and UID."""
     accounts, cluster = pwd.getpwall(), request["name"]
     names, uids = {user.pw_name for user in accounts}, {user.pw_uid for user in accounts}
@@ -69,8 +69,11 @@ def list_creation_commands(request: Mapping[str, Any]) -> list[str]:
     uid = next(uid for uid in itertools.count(FIRST_UID) if uid not in uids)
     user = f"global_var_common_users+={name}: {uid}"
     teacher = f"{request['kind']}_var_jupyterhub_teachers+={name}"
+    visits = (
+        [f"{request['kind']}_var_jupyterhub_teacher_visits=no"] if is_first else []
+    )  # the user must opt in
     return [
-        shlex.join(["elasticluster", "config", "set", request["template"], user, teacher]),
+        shlex.join(["elasticluster", "config", "set", request["template"], user, teacher, *visits]),
         shlex.join(["elasticluster", "setup", cluster]),
         shlex.join(["elasticluster", "handout", cluster, name]),
     ]
@@ -78,7 +81,7 @@ def list_creation_commands(request: Mapping[str, Any]) -> list[str]:
 
 def build_advice(request: Mapping[str, Any], teachers: Sequence[str]) -> list[str]:
     """Return the paragraphs that tell a refused user how to get a teacher's account."""
-    creation = " && ".join(list_creation_commands(request))
+    creation = " && ".join(list_creation_commands(request, is_first=not teachers))
     if not teachers:
         return ["Log in with a teacher's account instead. To create one, run:", creation]
     return [
