@@ -562,12 +562,15 @@ class KeptFiles:
     """The files in ``/home`` that a failed ``with`` block has left behind.
 
     Attributes:
-        since: every file that has changed since this time counts, in seconds since the epoch.
-        paths: the older files that count.
+        since: when the block began, in seconds since the epoch.
+        searched: when a block last searched ``/home``. Every file that has changed since then counts.
+        mtimes: the modification times, in nanoseconds, of the earlier files that count. Unlike a path, such
+            a time stays the same if the file's directory is moved.
     """
 
     since: float
-    paths: tuple[str, ...] = ()
+    searched: float = 0.0
+    mtimes: tuple[int, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -22,7 +22,6 @@ from elasticluster import ClusterKeptWarning
 from elasticluster.cluster import Autoscaler, _access
 from elasticluster.cluster._cleanup import Jobs, find_losses, keep
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
-from elasticluster.cluster._run import run as run_module
 from elasticluster.cluster._run import state as run_state
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower
@@ -197,16 +196,6 @@ def test_kept_run_keeps_the_default_idle_limit_despite_results_in_scratch_space(
     world.ok(f"resume {get_record(world).name}")
     limits = get_record(world).limits
     assert (limits.pause_when_idle, limits.default_idle) == (1800, True)
-
-
-@pytest.mark.parametrize("limit", ["", "30m", "auto"], ids=["default limit", "own limit", "auto"])
-@pytest.mark.full
-def test_detached_run_suspends_only_the_default_idle_limit_for_a_job_in_scratch_space(world, scratch, limit):
-    world.config["cluster/a"]["pause_when_idle"] = limit
-    world._patch.setattr(Remote, "call", call := Mock(return_value={"id": None}))
-    world._patch.setattr(run_module, "upload_input", Mock())
-    elasticluster.Run.create(world.creator().create_cluster("a"), "job.sh").submit()
-    assert call.call_args.kwargs["scratch"] == ([] if limit else ["/scratch"])
 
 
 @pytest.mark.full

@@ -93,6 +93,14 @@ def test_each_later_block_remembers_the_downloads_of_those_before_it(world):
     assert not world.records()
 
 
+def test_later_block_keeps_a_file_whose_directory_was_moved(world):
+    run_block(lambda cluster: write(world, cluster, "out/day1.csv"), ValueError())
+    (files,) = filter(None, world.nodes.files.values())
+    files["/home/ubuntu/first/day1.csv"] = files.pop("/home/ubuntu/out/day1.csv")
+    assert "first/day1.csv" in run_block(lambda _: None)
+    assert world.records()["a"].paused
+
+
 def test_later_block_keeps_what_somebody_wrote_between_the_blocks(world):
     files = {}
     run_block(lambda cluster: files.update(write(world, cluster, "result")), ValueError())

@@ -114,11 +114,7 @@ class Nodes:
         return [
             [path, 1, changed, changed]
             for path, (is_colleagues, changed) in self.files[key].items()
-            if (
-                is_colleagues
-                if request["others_only"]
-                else changed >= request["since"] or path in request["paths"]
-            )
+            if (is_colleagues if request["others_only"] else changed >= request["since"])
         ]
 
     def _simulate_script(self, function, script):

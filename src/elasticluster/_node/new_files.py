@@ -5,7 +5,6 @@ Standard input has the keyword arguments of `main`, as JSON.
 
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import pwd
@@ -45,17 +44,14 @@ def search(home: Path, since: int, volumes: Sequence[str]) -> Iterator[tuple[Pat
                 yield path, info
 
 
-def main(user: str, since: int, volumes: Sequence[str], paths: Sequence[str], *, others_only: bool) -> None:
-    """Report the files that have changed since a time in nanoseconds, and those of `paths` that exist.
+def main(user: str, since: int, volumes: Sequence[str], *, others_only: bool) -> None:
+    """Report the files that have changed since a time in nanoseconds.
 
     With `others_only`, the files that a run of `user` fetches are left out.
     """
     account = pwd.getpwnam(user)
     home = resolve(account.pw_dir)
     found = dict(search(home, since, volumes))
-    for path in map(Path, paths):
-        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
-            found[path] = path.lstat()
     if others_only:
         found = {
             p: info for p, info in found.items() if not is_users_own(p, info.st_uid, home, account.pw_uid)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Collection, Sequence
+from pkgutil import resolve_name
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._handle import Handle
@@ -54,6 +55,9 @@ def review_held_jobs(handle: Handle, *, releases: bool = False) -> list[str]:
         return []
     if not releases:
         return format_held_jobs(handle.name, jobs)
+    resolve_name("elasticluster.cluster._run.watcher:restart_watchers")(
+        handle.cluster
+    )  # it imports this module
     return [f"Released {format_job_ids(released)}." if released else "There were no jobs to release."]
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import math
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -21,13 +20,19 @@ from elasticluster.cluster._cleanup import (
 from elasticluster.cluster._handle import Handle, IfChanged, Wait
 from elasticluster.engine.interfaces.systems import HOME
 from elasticluster.engine.removal.losses import find_data
-from elasticluster.engine.removal.new_files import NANOSECONDS, NewFiles, find_new_files, is_home_deleted
+from elasticluster.engine.removal.new_files import (
+    NANOSECONDS,
+    NewFile,
+    NewFiles,
+    find_new_files,
+    is_home_deleted,
+)
 from elasticluster.engine.storage.scratch import is_below, is_temporary, list_scratch_mounts
 from elasticluster.exceptions import BackupError, ClusterNotFound
 from elasticluster.model import ClusterRecord, KeptFiles
 
 _MAX_CLOCK_ERROR = 86400  # seconds between this computer and the nodes
-_MAX_STORED = 500  # paths in the record
+_MAX_STORED = 500  # files in the record
 
 
 class ClusterKeptWarning(UserWarning):
@@ -110,15 +115,17 @@ def _find_unsaved_files(handle: Handle, block: Block, *, has_failed: bool) -> Ne
         return NewFiles()
     kept = kept or KeptFiles(since=block.entered)
     earliest = int(kept.since - _MAX_CLOCK_ERROR) * NANOSECONDS
-    found = find_new_files(record, handle.context(), earliest, paths=kept.paths)
-    named, until = {*kept.paths}, math.inf if counts_own else block.entered
-    files = [
-        file
-        for file in found.files
-        if (file.changed >= kept.since or file.path in named)
-        and file.changed < until
-        and not block.is_saved(file.path, file.size, file.mtime)
-    ]
+    found, left = find_new_files(record, handle.context(), earliest), {*kept.mtimes}
+
+    def is_unsaved(file: NewFile) -> bool:
+        if block.is_saved(file.path, file.size, file.mtime):
+            return False
+        if file.mtime in left:
+            return True
+        is_own = file.written >= block.entered
+        return file.changed >= max(kept.since, kept.searched) and (counts_own or not is_own)
+
+    files = [*filter(is_unsaved, found.files)]
     return NewFiles(files, found.error if record.has_worked else "")
 
 
@@ -131,9 +138,10 @@ def _list_kept_files(
     found = losses.new_files
     # The search has left out a successful block's own files, which a failed download or a job may need.
     is_complete = (has_failed and block.keep_on_error) or not (losses.results or losses.jobs.description)
-    if is_complete and not found.error and len(found.paths) <= _MAX_STORED:
-        return KeptFiles(since=searched, paths=tuple(found.paths))
-    return handle.record.kept_files or KeptFiles(since=block.entered)
+    kept, mtimes = handle.record.kept_files or KeptFiles(since=block.entered), {f.mtime for f in found.files}
+    if is_complete and not found.error and len(mtimes) <= _MAX_STORED:
+        return replace(kept, searched=searched, mtimes=tuple(sorted(mtimes)))
+    return kept
 
 
 def _is_searchable(handle: Handle, block: Block) -> bool:

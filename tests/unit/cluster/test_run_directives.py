@@ -37,3 +37,8 @@ def test_role_declares_the_directives_that_it_reads(name):
     (system,) = (system for system in catalog().systems if system.name == name)
     source = (system.folder / "files/submission.py").read_text()
     assert tuple(re.findall(r'"(.+?)"', re.search(r"directives=\[(.*?)\]", source)[1])) == system.directives
+
+
+def test_comment_is_not_taken_for_a_here_document():
+    with pytest.raises(UsageError, match="line 2"):
+        check_directives("job.sh", "# <<< settings >>> <<END\n#$ -t 1-100\n", ["#SBATCH"])

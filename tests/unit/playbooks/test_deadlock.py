@@ -22,6 +22,7 @@ def list_jobs(*tasks, is_driver=True):
         ([{"state": "blocked"}], False, TIMEOUTS["blocked"]),
         ([{"state": "queued"}], True, TIMEOUTS["stalled"]),
         ([{"state": "queued"}], False, None),
+        ([{"state": "queued", "is_deferred": True}], True, None),
         ([{"state": "blocked", "after": ["1"]}], True, None),
         ([{"state": "blocked"}, {"state": "running"}], True, None),
     ],

@@ -17,6 +17,8 @@ pytestmark = pytest.mark.requires("linux")
 SOFTWARE = [
     ".cache/pip/wheel",
     ".local/lib/python3.13/site-packages/six.py",
+    ".local/share/uv/python/bin/python",
+    ".julia/packages/A/src.jl",
     ".bash_history",
     ".conda/environments.txt",
     "env/pyvenv.cfg",
@@ -36,6 +38,10 @@ WORK = [
     "project/.checkpoints/1",
     ".simulator/runs.db",
     "env/notes",
+    "env/lib/mine.py",
+    "env/share/figure.png",
+    ".local/share/simulator/result.db",
+    ".julia/dev/Mine/src.jl",
     "lib/own.py",
 ]
 
@@ -79,9 +85,9 @@ def list_elsewhere(home, *patterns, **options):
     }
 
 
-def search(home, capsys, *, paths=(), others_only=False):
+def search(home, capsys, *, others_only=False):
     since = (home / "elasticluster-runs/a/baseline").stat().st_mtime_ns
-    new_files.main("ada", since, [], paths, others_only=others_only)
+    new_files.main("ada", since, [], others_only=others_only)
     return {os.path.relpath(path, home) for path, *_ in json.loads(capsys.readouterr().out)["files"]}
 
 
@@ -128,7 +134,6 @@ def test_every_new_file_is_either_fetched_or_reported_as_another_users(home, cap
     assert search(home, capsys, others_only=True) == {"../bob/notes", "../lab/bobs"}
 
 
-def test_search_includes_named_old_files_and_new_ones_in_a_kept_run(home, capsys):
+def test_search_includes_the_files_that_were_added_to_a_kept_run(home, capsys):
     write(home, "elasticluster-runs/a/work/later")
-    found = search(home, capsys, paths=[str(home / "old.txt"), str(home / "deleted")])
-    assert found == {"old.txt", "elasticluster-runs/a/work/later"}
+    assert search(home, capsys) == {"elasticluster-runs/a/work/later"}

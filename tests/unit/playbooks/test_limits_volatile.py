@@ -27,6 +27,12 @@ def search(**config):
 
 
 @pytest.mark.parametrize("place", ["directories", "scratch"])
+def test_result_next_to_an_environment_is_found(tmp_path, place):
+    write(tmp_path, "project/pyvenv.cfg", "project/bin/python", "project/results/model.pt")
+    assert search(**{place: [tmp_path]}).endswith("model.pt")
+
+
+@pytest.mark.parametrize("place", ["directories", "scratch"])
 def test_result_is_found_among_caches_and_environments(tmp_path, place):
     write(tmp_path, "venv/pyvenv.cfg", "venv/bin/tool", "env/conda-meta/history", "env/lib/x", ".cache/pip/x")
     write(tmp_path, ".jobs/7/partial", "src/__pycache__/x.pyc")

@@ -13,6 +13,7 @@ from fnmatch import fnmatchcase, translate
 from pathlib import Path
 from typing import Any
 
+from elasticluster._node.run.home import WorkFilter
 from elasticluster.playbooks.nodelib import run
 
 MOUNTS = Path("/proc/self/mounts")
@@ -24,15 +25,24 @@ SERVICE_IDS = range(60001, 65536)  # systemd's dynamic users, and `nobody`
 SYSTEM = {"/boot", "/etc", "/opt", "/usr", "/var/cache", "/var/lib", "/var/log", "/var/mail", "/var/spool"}
 """These hold software and the state of services, some of which belongs to users."""
 
-ENVIRONMENT_MARKERS = {"CACHEDIR.TAG", "conda-meta", "pyvenv.cfg"}
 CACHES = (
     *(".jobs", "lost+found"),  # part of the scratch space
-    *(".cache", ".conda", "*-cache", "__pycache__", "node_modules", "site-packages", "torchinductor_*"),
+    *(".conda", "*-cache", "site-packages", "torchinductor_*"),
 )
 LEFTOVERS = (
     *(".*", "*.lock", "*.pid", "*.so", "ansible_*", "krb5cc_*", "vscode-*"),
     *("hsperfdata_*", "jetty-*", "Rtmp??????", "mambaf*", "matplotlib-*", "pip-*", "pymp-*", "pytest-of-*"),
     *("ompi.*", "sem.*", "sm_segment.*", "vader_segment.*", "psm*_shm*", "nccl-*", "__KMP_REGISTERED_LIB_*"),
+    *(
+        "ray",
+        "spark-*-*-*-*-*",
+        "blockmgr-*",
+        "nxf-*",
+        "joblib_memmapping_folder_*",
+        "ucx_shm_*",
+        "java.log.*",
+    ),
+    *("dask-scratch-space*", "dask-worker-space*", "tmp????????.py"),
 )
 """What programs leave in temporary directories for their own use."""
 
@@ -85,18 +95,17 @@ def walk(top: str, skipped: set[str], deadline: float, *, is_data: bool) -> Iter
     if Path(top).is_file():
         yield top
     ignored, pending = _CACHE_RE if is_data else _LEFTOVER_RE, [os.path.realpath(top)]
+    work = WorkFilter()
     while pending:
         if time.monotonic() > deadline:
             raise TimeoutError(f"searching {top} took more than {SEARCH_SECONDS} s")
         directory = pending.pop()
         try:
             with os.scandir(directory) as found:
-                entries = [*found]
-            if directory != top and any(entry.name in ENVIRONMENT_MARKERS for entry in entries):
-                continue
+                entries = {entry.name: entry for entry in found}
         except (FileNotFoundError, NotADirectoryError):
             continue
-        for entry in entries:
+        for entry in (entries[name] for name in work.select(Path(directory), entries)):
             if entry.path in skipped or ignored.match(entry.name):
                 continue
             if entry.is_dir(follow_symlinks=False):

@@ -141,18 +141,8 @@ class Agent:
                 self._save("baseline", self._files.list_fingerprints())
         reply(directives=system["directives"], dropped=sorted(dropped))
 
-    def submit(
-        self,
-        watcher_label: str = "",
-        scratch: Sequence[str] = (),
-        notify: Any = None,
-        *,
-        lists_links: bool = False,
-    ) -> None:
-        """Submit the job unless that has been done.
-
-        `watcher_label` goes on the watcher's command line, and the others are passed to :meth:`watch`.
-        """
+    def submit(self, **watcher: Any) -> None:
+        """Submit the job unless that has been done. The arguments are those of :meth:`restart_watcher`."""
         with self._lock():
             if is_new := not self._load("job"):
                 (wrapper,) = (self.root / "wrapper").iterdir()
@@ -167,15 +157,17 @@ class Agent:
                 self._save("job", job)
                 reporter.must_finish = False
             job_id, note = map(self._load("job").get, ("id", "note"))
-        if job_id and (self._lists_jobs() or notify):
-            with contextlib.suppress(OSError):  # the job may have filled the disk
-                self._start_watcher(watcher_label, scratch=scratch, notify=notify, lists_links=lists_links)
+        self._ensure_watcher(**watcher)
         reply(id=job_id, is_new=is_new, note=note, directory=str(self.work))
 
-    def watch(self, scratch: Sequence[str] = (), notify: Any = None, *, lists_links: bool = False) -> None:
+    def restart_watcher(self, **watcher: Any) -> None:
+        """`watcher_label` goes on the watcher's command line, and the other arguments go to :meth:`watch`."""
+        self._ensure_watcher(**watcher)
+        reply()
+
+    def watch(self, notify: Any = None, *, lists_links: bool = False) -> None:
         """Record the follow-on jobs until they have ended, so that none is missed while no client polls.
 
-        If a job has run below a mount point in `scratch`, suspend the idle limit until the next setup.
         With `lists_links`, finally list the links' targets for the nodes; see ``limits/results.py``.
         `notify` holds the arguments with which to announce the end, also if a client notices it first.
         """
@@ -189,8 +181,6 @@ class Agent:
                 self._give_up(tree, deadlock.list_overdue(tree, time.monotonic()))
                 if self._load("job")["id"] not in {job["id"] for job in tree.list_unfinished(CERTAIN)}:
                     self._track_state()
-                if scratch and self._has_run_in(scratch, tree):
-                    run(*STAY_AWAKE, stdin=f"{2**32}\n")  # each time, because adding nodes resets it
                 is_awaited = notify and not self._load("job").get("finished")  # the role may list no jobs
                 if not (tree.list_unfinished(CERTAIN, NEARBY) or is_awaited):
                     break
@@ -347,10 +337,10 @@ class Agent:
                 advice += self._call("advise", stdin=output)["advice"]
         return advice
 
-    def _has_run_in(self, mounts: Sequence[str], tree: JobTree) -> bool:
-        directories = [job["directory"] for job in tree.summarize()["outside"]]
-        directories += summarize(self.tasks, "")["outside"]
-        return any(f"{path}/".startswith(f"{mount}/") for path in directories for mount in mounts)
+    def _ensure_watcher(self, watcher_label: str = "", **args: Any) -> None:
+        if "id" in self._load("job") and (self._lists_jobs() or args.get("notify")):
+            with contextlib.suppress(OSError):  # the job may have filled the disk
+                self._start_watcher(watcher_label, **args)
 
     def _list_links(self) -> None:
         try:

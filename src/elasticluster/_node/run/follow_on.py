@@ -47,6 +47,7 @@ class JobTree:
             job["dismissed"] = self._was_dismissed(job, seen.get("cancelled_at"), over)
             error = earlier or ("" if job["dismissed"] else seen.get("error", ""))
             job.update(state=seen["state"], after=seen.get("after", []), error=error, ended=seen.get("ended"))
+            job["is_deferred"] = seen.get("is_deferred", False)
             job.update({"advice": seen["advice"]} if seen.get("advice") else {})
             may_have_run = job["state"] == "finished" and not job["cancelled"] and seen.get("started", True)
             job["started"] |= job["state"] == "running" or may_have_run
@@ -123,7 +124,8 @@ class JobTree:
         others = [job for job in self.jobs.values() if job["id"] != self._first]
         ours = [job for job in others if job["origin"] == CERTAIN]
         is_idle = all(job["state"] != "running" or job.get("is_driver") for job in others)
-        queued = (job for job in ours if job["state"] in ("queued", "stalled") and not job["after"])
+        due = (job for job in ours if not (job["after"] or job.get("is_deferred")))
+        queued = (job for job in due if job["state"] in ("queued", "stalled"))
         return {
             "blocked": [job["id"] for job in ours if job["state"] == "blocked"],
             "stalled": [job["id"] for job in queued] if is_idle else [],

@@ -9,6 +9,7 @@ import contextlib
 import os
 import re
 from collections.abc import Callable, Collection, Iterator
+from functools import partial
 from pathlib import Path
 
 from elasticluster._node.run.links import list_network_mounts
@@ -16,20 +17,49 @@ from elasticluster._node.run.tree import has_vanished, is_within, resolve
 
 HOMES = Path("/home")
 
-# Directly in a home directory: the settings, histories and caches of shells and package managers.
+# In a home directory: the settings, histories and caches of shells and package managers.
 _SETTINGS_RE = re.compile(
     r"\.(ansible|apptainer|bash_logout|bash_profile|bashrc|cargo|conda|condarc|config|cpan|cpanm|dotnet|gnupg"
-    r"|gradle|hushlogin|ipython|ivy2|java|julia|jupyter|lesshst|lmod\.d|local|m2|mamba|mambarc|matlab|nextflow"
-    r"|npm|nv|nvm|pixi|profile|pyenv|rustup|sdkman|singularity|spack|ssh|sudo_as_admin_successful|triton"
-    r"|viminfo|vscode-server|wget-hsts|Xauthority|zcompdump|zshrc|\w*_history|Rhistory)"
+    r"|gradle|hushlogin|ipython|ivy2|java|jupyter|lesshst|lmod\.d|m2|mamba|mambarc|matlab|nextflow|npm|nv|nvm"
+    r"|pixi|profile|pyenv|rustup|sdkman|singularity|spack|ssh|sudo_as_admin_successful|triton|viminfo"
+    r"|vscode-server|wget-hsts|Xauthority|zcompdump|zshrc|\w*_history|Rhistory|julia/(?!dev\Z)[^/]+"
+    r"|local/(bin|etc|include|lib|lib64|state|share/(containers|doc|jupyter|mamba|man|pipx|uv|virtualenvs?)))"
 )
 # In any directory. NFS renames a deleted file that is still open.
 _CACHES_RE = re.compile(r"\.cache|__pycache__|node_modules|\.elasticluster(-.+)?|\.nfs[0-9a-f]{16,}")
-# An environment's own entries. People also keep their work next to them, as after `python -m venv .`.
-_ENVIRONMENT_RE = re.compile(
-    r"bin|sbin|lib|lib64|libexec|include|share|etc|man|ssl|var|fonts|shell|pkgs|condabin|compiler_compat|_conda"
-    r"|conda-meta|\w+-conda\w*-linux-gnu|pyvenv\.cfg|CACHEDIR\.TAG|LICENSE\.txt|\.(gitignore|lock|condarc)"
-)
+# An environment's own files, by the entry that marks it. People keep their work next to them, as after
+# `python -m venv .`.
+_ENVIRONMENTS = {
+    "pyvenv.cfg": re.compile(
+        r"bin|include|lib(64)?/(python|pypy)[^/]+|(etc|share)/(doc|jupyter|man|applications|icons)"
+        r"|pyvenv\.cfg|CACHEDIR\.TAG|\.(gitignore|lock)"
+    ),
+    "conda-meta": re.compile(
+        r"bin|sbin|lib|lib64|libexec|include|share|etc|man|ssl|var/cache|fonts|shell|pkgs|condabin|_conda"
+        r"|compiler_compat|conda-meta|\w+-conda\w*-linux-gnu|CACHEDIR\.TAG|LICENSE\.txt|\.(gitignore|condarc)"
+    ),
+}
+
+
+class WorkFilter:
+    """Tells work from caches and software, in one walk that visits each directory before its children."""
+
+    def __init__(self) -> None:
+        self._rules: dict[Path, re.Pattern[str]] = {}
+
+    def select(self, directory: Path, names: Collection[str], *, is_home: bool = False) -> list[str]:
+        """Return the entries of a directory that may be, or may contain, somebody's work."""
+        environment = next((rule for marker, rule in _ENVIRONMENTS.items() if marker in names), None)
+        if is_home or environment:
+            rules = filter(None, (_SETTINGS_RE if is_home else None, environment))
+            self._rules[directory] = re.compile("|".join(f"(?:{rule.pattern})" for rule in rules))
+        elif _is_package_store(directory, names):
+            return []
+        for depth, base in enumerate((directory, directory.parent, directory.parent.parent)):
+            if rule := self._rules.get(base):
+                prefix = "".join(f"{part}/" for part in directory.parts[len(directory.parts) - depth :])
+                names = [name for name in names if not rule.fullmatch(prefix + name)]
+        return sorted(name for name in names if not _CACHES_RE.fullmatch(name))
 
 
 def find_root(home: Path) -> Path:
@@ -40,17 +70,6 @@ def find_root(home: Path) -> Path:
 def is_users_own(path: Path, owner: int, home: Path, uid: int) -> bool:
     """Return whether a file is in a user's home directory, or is theirs and next to it."""
     return is_within(path, home) or (owner == uid and is_within(path, find_root(home)))
-
-
-def _select_work(directory: Path, names: Collection[str], *, is_home: bool) -> list[str]:
-    """Return the entries of a directory that may be, or may contain, somebody's work."""
-    if "pyvenv.cfg" in names or "conda-meta" in names:
-        names = [name for name in names if not _ENVIRONMENT_RE.fullmatch(name)]
-    elif not is_home and _is_package_store(directory, names):
-        return []
-    if is_home:
-        names = [name for name in names if not _SETTINGS_RE.fullmatch(name)]
-    return sorted(name for name in names if not _CACHES_RE.fullmatch(name))
 
 
 def _is_package_store(directory: Path, names: Collection[str]) -> bool:
@@ -76,11 +95,12 @@ def find_new_files(
         skip: whether to leave out a directory or a new file.
     """
     pending, homes, mounts = [root], resolve(HOMES), {*list_network_mounts()}
+    work = WorkFilter()
     while pending:
         directory = pending.pop()
         is_home = directory == home or directory.parent == homes
         try:
-            subdirectories, files = _scan(directory, since, is_home=is_home)
+            subdirectories, files = _scan(directory, since, partial(work.select, is_home=is_home))
         except OSError as error:
             if not has_vanished(error):
                 on_error(directory, error)
@@ -89,12 +109,14 @@ def find_new_files(
         yield from ((path, info) for path, info in files.items() if not skip(path))
 
 
-def _scan(directory: Path, since: int, *, is_home: bool) -> tuple[list[Path], dict[Path, os.stat_result]]:
+def _scan(
+    directory: Path, since: int, select: Callable[[Path, Collection[str]], list[str]]
+) -> tuple[list[Path], dict[Path, os.stat_result]]:
     """Return a directory's subdirectories and its new files."""
     with os.scandir(directory) as listing:
         entries = {entry.name: entry for entry in listing}
     subdirectories, files = [], {}
-    for name in _select_work(directory, entries, is_home=is_home):
+    for name in select(directory, entries):
         entry = entries[name]
         if entry.is_dir(follow_symlinks=False):
             subdirectories.append(directory / name)

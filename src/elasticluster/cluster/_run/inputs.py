@@ -30,6 +30,7 @@ from elasticluster.ssh.exclusions import (
 
 _RUN_NAME = r"[^/]+-run-[0-9a-f]{6}"  # see `generate_name`
 _EARLIER_RESULTS_RE = re.compile(rf"/(results/{_RUN_NAME}|\.{_RUN_NAME}\.partial)$")
+_HERE_DOCUMENT_RE = re.compile(r"""(?m)^[^#\n]*(?<!<)<<-?\s*[\\'"]?[A-Za-z_]""")
 _LEAVE_OUT = "To leave it out, use `--exclude`."
 
 
@@ -59,7 +60,9 @@ def read_script(path: str) -> str:
 
 def check_directives(path: str, script: str, accepted: Sequence[str]) -> None:
     """Reject a script whose directives are all for schedulers other than the one that reads `accepted`."""
-    own_text = script.partition("<<")[0]  # a here-document may hold a script for another cluster
+    own_text = _HERE_DOCUMENT_RE.split(script, maxsplit=1)[
+        0
+    ]  # a here-document may hold a script for another cluster
     first = DIRECTIVE_RE.search(own_text)
     if first and not {*DIRECTIVE_RE.findall(own_text)} & {*accepted}:
         line = own_text.count("\n", 0, first.start()) + 1

@@ -138,6 +138,7 @@ REPLIES: Mapping[str, Json] = {
     "receive": Received,
     "install": Installed,
     "submit": Submitted,
+    "restart_watcher": Done,
     "cancel": Done,
     "follow": Progress,
     "query": State,

@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Self
 
 from elasticluster._compat.mapping import forward
-from elasticluster._node.limits.monitor import ENCODED_COMMAND
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaler import Autoscaler
@@ -34,13 +33,12 @@ from elasticluster.cluster._run.record import lock_run, select_run
 from elasticluster.cluster._run.startup import Startup
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import upload_input
+from elasticluster.cluster._run.watcher import describe_watcher
 from elasticluster.cluster._run.workers import WorkerLostError, WorkerWatch
 from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.config.assignments import Changes
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.scaling.service import is_managed
-from elasticluster.engine.storage.checks import erases_scratch
-from elasticluster.engine.storage.scratch import list_scratch_mounts
 from elasticluster.exceptions import (
     ClusterError,
     ClusterLocked,
@@ -48,7 +46,7 @@ from elasticluster.exceptions import (
     UnsupportedError,
     UsageError,
 )
-from elasticluster.model import Json, RunRecord
+from elasticluster.model import RunRecord
 
 _CANCELLED = "it was cancelled"
 
@@ -316,12 +314,7 @@ class Run:
                 self._upload()
             if state.record.phase == "job" and not self._submitted:
                 with Follower(state.remote, reload=self._reload).keep_scaling():
-                    job = state.remote.call(
-                        "submit",
-                        watcher_label=ENCODED_COMMAND,
-                        **self._describe_volatile_storage(),
-                        **self._describe_notification(),
-                    )
+                    job = state.remote.call("submit", **describe_watcher(self.cluster.record, state.record))
                 if job["id"]:
                     self._submitted = True
                     if job["is_new"]:
@@ -385,23 +378,6 @@ class Run:
         if accepted := self._state.remote.list_directives():
             path = self._state.record.script
             check_directives(path, read_script(path), accepted)
-
-    def _describe_volatile_storage(self) -> dict[str, Json]:
-        """Return the arguments of ``submit`` that keep the default idle limit from erasing results."""
-        record = self.cluster.record
-        is_set_by_run = record.limits.default_idle and not record.limits.idle_mode
-        can_suspend = is_set_by_run and record.timers.coordinator == self._state.remote.master
-        is_erased = can_suspend and erases_scratch(self.cluster.cloud_provider)
-        return {
-            "scratch": list_scratch_mounts(record) if is_erased else [],
-            "lists_links": record.limits.default_idle,
-        }
-
-    def _describe_notification(self) -> dict[str, Json]:
-        """Return the argument of ``submit`` with which the master announces the end of the run."""
-        url, run = self.cluster.record.notify_url, self._state.record
-        notify = {"url": url, "cluster": self.cluster.name, "script": Path(run.script).name}
-        return {"notify": {**notify, "allow_failed_jobs": run.allow_failed_jobs}} if url else {}
 
     def _describe_detached_cluster(self) -> None:
         powers_off = self._state.record.owns_cluster and self.cluster.record.limits.pause_when_idle

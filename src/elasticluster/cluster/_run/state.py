@@ -73,7 +73,8 @@ class RunState:
     def fetches_from(self, directory: str) -> bool:
         """Return whether the new files in a directory other than the working directory are fetched."""
         in_scratch = any(is_below(directory, mount) for mount in list_scratch_mounts(self.handle.record))
-        return is_below(directory, HOME) and not in_scratch and self.volumes is not None
+        is_hidden = "/." in directory  # it may be among the caches that are not searched
+        return is_below(directory, HOME) and not (in_scratch or is_hidden) and self.volumes is not None
 
     def fetch(self) -> Changes:
         self.is_fetching, handle = True, self.handle

@@ -37,12 +37,14 @@ class NewFile(NamedTuple):
     Attributes:
         mtime: its modification time in nanoseconds, which a copy keeps.
         changed: when it last changed by this computer's clock, in seconds. It is never too early.
+        written: the same for its contents, since renaming or ``chmod`` counts as a change too.
     """
 
     path: str
     size: int
     mtime: int
     changed: float
+    written: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,18 +82,17 @@ def list_volume_mounts(cluster: ClusterRecord) -> list[str]:
 
 
 def find_new_files(
-    cluster: ClusterRecord, context: Context, since: int, *, paths: Sequence[str] = (), for_run: bool = False
+    cluster: ClusterRecord, context: Context, since: int, *, for_run: bool = False
 ) -> NewFiles:
     """Search for the files that have changed since a time on the nodes' clocks, in nanoseconds.
 
     Args:
-        paths: older files to include if they still exist.
         for_run: leave out the files that a run fetches. Its nodes share ``/home``, so only the server is
             asked.
     """
     servers = _list_servers(cluster, context)
     nodes = [node for node in cluster.nodes if node.name in servers or (node.usable and not for_run)]
-    request = {"since": since, "paths": paths, "others_only": for_run, "volumes": list_volume_mounts(cluster)}
+    request = {"since": since, "others_only": for_run, "volumes": list_volume_mounts(cluster)}
 
     def ask(node: NodeRecord) -> NewFiles:
         try:
@@ -119,7 +120,8 @@ def _search(cluster: ClusterRecord, context: Context, node: NodeRecord, request:
     output = context.prober.output(target, command, _TIMEOUT)
     now = context.wall_time()
     reply = decode_reply(_Reply, output, node=node.name, request="the search of /home")
+    offset = now - reply["now"] / NANOSECONDS
     return [
-        NewFile(path, size, mtime, now - (reply["now"] - changed) / NANOSECONDS)
+        NewFile(path, size, mtime, changed / NANOSECONDS + offset, min(mtime, changed) / NANOSECONDS + offset)
         for path, size, mtime, changed in reply["files"]
     ]

@@ -50,6 +50,7 @@ REMEDIES = {
     "PartitionConfig": advise_size,
     "PartitionTimeLimit": advise_time,
 }
+DEFERRED = ("BeginTime", "Reservation")
 REJECTED = "BadConstraints"  # also the reason of a job that no worker is large enough for
 LAUNCH_FAILED = "0:53"  # the exit code of a job whose log or input file cannot be opened
 MAX_EXPLAINED = 3  # failed launches per query, each of which needs a connection to a worker
@@ -77,7 +78,7 @@ def classify(tasks: list[Fields], *, busy: bool) -> str:
         return "running"
     if all(map(PERMANENT_RE.search, reasons)):
         return "blocked"
-    return "queued" if busy or reasons & {"BeginTime", "Reservation", "Dependency"} else "stalled"
+    return "queued" if busy or reasons & {*DEFERRED, "Dependency"} else "stalled"
 
 
 def report_state(job: str) -> None:
@@ -256,6 +257,7 @@ def report_jobs(first: str) -> None:
                 "directory": tasks[0]["WorkDir"],
                 "parents": [arrays.get(parent, parent) for parent in parents.get(job, guessed)],
                 "tag": tags.get(job, ""),
+                "is_deferred": any(task["Reason"] in DEFERRED for task in tasks),
                 "is_driver": tasks[0]["Partition"] == PARTITION,
                 "missed": bool(guessed),
                 "after": sorted(set(after)),
