@@ -15,7 +15,7 @@ from elasticluster.config.guests import expand_roster
 from elasticluster.config.problems import OVERRIDE, Report, did_you_mean
 from elasticluster.config.providers import resolve_provider
 from elasticluster.config.reader import DEFAULT, Entry, Section
-from elasticluster.config.tables import ANSIBLE_KEYS, SETUP_PROVIDER
+from elasticluster.config.tables import ANSIBLE_KEYS, SECTION_BY_KEY, SETUP_PROVIDER
 from elasticluster.config.unused import find_unused_variables
 from elasticluster.config.variables import GLOBAL, Variable, list_direct_variables, merge_variables, variables
 from elasticluster.model import ComponentRef, Json, Login
@@ -182,7 +182,11 @@ class SetupSection:
                 continue  # see `expand_roster`
             problem = schema.variable_problem(name, entry.text)
             warning = schema.variable_warning(name, entry.text)
-            if not problem and isinstance(warning, NoEffect):
+            if not problem and isinstance(warning, NoEffect) and SECTION_BY_KEY.get(name) == "cluster":
+                self._report.warnings.append(
+                    entry.unread("it is not a variable, but a key of [cluster/NAME]")
+                )
+            elif not problem and isinstance(warning, NoEffect):
                 self._report.warnings.append(entry.unused(warning))
             else:
                 self._report_entry(entry, problem, warning)

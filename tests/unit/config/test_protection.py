@@ -22,6 +22,7 @@ CLOUD, LOGIN, SETUP = "[cloud/here]", "[login/me]", "[setup/slurm]"
         (CLOUD, "security_group=strict", "[cluster/NAME]"),
         (LOGIN, "budget=50", "[cluster/NAME]"),
         (SETUP, "pause_when_idle=auto", "[cluster/NAME]"),
+        (SETUP, "global_var_lifetime=8h", "[cluster/NAME]"),
         (SETUP, "backups=s3:vault", "'backup'"),
         (SETUP, "common_user_memory=2G", "'global_var_common_user_memory'"),
         (SETUP, "slurm_user_limits={cpu: 2}", "'global_var_slurm_user_limits'"),
