@@ -76,6 +76,8 @@ def answer_script(script):
 def answer_program(program, words):
     if b"members.py" in program or b"owners.py" in program:
         return to_json({"changed": False, "warnings": {}})
+    if any(name in program for name in (b"private_home.py", b"end_processes.py", b"locked_jobs.py")):
+        return to_json({"changed": False})
     if b"job_ids.py" in program:
         return to_json({"changed": False, "new": False, "first": 0, "notes": []})
     if b"check.py" in program:

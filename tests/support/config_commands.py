@@ -27,7 +27,10 @@ def check_additions(template, flavor):
     assert flavor in plan.getvalue()
     creator = make_creator()
     record = creator.create_cluster(template).record
-    assert (creator.configuration.warnings(template), record.limits.budget) == ([], 50)
+    # A cloud's template pauses when idle, which does not suit the guests that it now has.
+    expected = ["pause_when_idle"] if record.limits.idle_mode == "auto" else []
+    assert [warning.key for warning in creator.configuration.warnings(template)] == expected
+    assert record.limits.budget == 50
     assert [node.name for node in record.nodes if node.spec.flavor == flavor] == ["big001"]
     for kind in ("frontend", "compute", "big"):
         variables = record.setup.args["environment_vars"][kind]

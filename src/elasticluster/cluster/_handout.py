@@ -71,6 +71,7 @@ class _Reply:
     users: tuple[Credentials, ...]
     addresses: Mapping[str, Line] = field(default_factory=dict)
     staff: tuple[Line, ...] = ()
+    refused: tuple[Line, ...] = ()
     https: _Https | None
 
 
@@ -100,7 +101,7 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
     if unknown := [user for user in users if user not in known]:
         raise UsageError(
             f"JupyterHub has no user {printable(format_names(unknown))}.",
-            hint=f"To list its users: {CommandLine('handout', handle.name)}\n{setup}",
+            hint=f"To list its users that are not locked: {CommandLine('handout', handle.name)}\n{setup}",
         )
     login = node.spec.image_user
     omitted = () if users else tuple(user for user in reply.staff if user != login)
@@ -111,12 +112,17 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
             "JupyterHub has only teachers and administrators, whose passwords are printed only by name.",
             hint=f"To print one: {by_name}",
         )
+    refusals = [
+        f"The hub refuses {user}, who may use sudo. Its login page explains how to get a teacher's account."
+        for user in names
+        if user in reply.refused
+    ]
     url, fingerprint = _find_url(node, page, reply.https)
     return Handout(
         url=url,
         fingerprint=fingerprint,
         users=tuple(known[user] for user in dict.fromkeys(names)),
-        warnings=tuple(_list_warnings(handle.record, node, reply.https)),
+        warnings=(*refusals, *_list_warnings(handle.record, node, reply.https)),
         omitted=omitted,
     )
 

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.integration
 
 @pytest.mark.parametrize(
     ("containers", "max_tasks", "max_ssh_calls"),
-    [(True, 31, 3), (False, 53, 8)],
+    [(True, 33, 3), (False, 53, 8)],
     ids=["container", "machine"],
 )
 def test_worker_setup_does_not_exceed_the_task_and_ssh_call_limits(

@@ -149,6 +149,7 @@ def test_provider_needs_https(files):
         ("[ada, alan]", PROVIDER, ["a roster that has addresses"]),
         ("[ada@example.org, alan]", PROVIDER, []),
         ("[ada@example.org, alan]", {"teachers": "Ada@example.org,alan,alan2"}, []),
+        ("[ada@example.org]", {"teachers": "bob@example.org"}, ["add the teacher to it"]),
         ("[ada@example.org]", {"teachers": "ada@exampel.org"}, ["did you mean 'ada@example.org'?"]),
         ("[ada@example.org]", {"teachers": "grace"}, ["no user 'grace'"]),
         ("[ada@example.org]", {"teachers": "[12345]"}, ["no user '12345'"]),

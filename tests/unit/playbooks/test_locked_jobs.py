@@ -44,7 +44,7 @@ def test_queued_jobs_are_held_before_a_running_one_frees_its_slot(capsys):
     stop_jobs(["alan"], queue.scheduler)
     assert [*queue.states.values()] == ["cancelled", "held", "running", "held"]
     cancelled, held = json.loads(capsys.readouterr().out)["elasticluster_summary"]["notices"]
-    assert ("alan: 1." in cancelled, "alan: 2, 4." in held) == (True, True)
+    assert ("alan (ID 1)." in cancelled, "alan (IDs 2, 4)." in held) == (True, True)
     stop_jobs(["alan"], queue.scheduler)
     assert not json.loads(capsys.readouterr().out)["changed"]
 

@@ -57,12 +57,16 @@ def stop_jobs(users: Collection[str], scheduler: Scheduler, notices: Iterable[st
     report(changed=bool(messages), elasticluster_summary={"notices": messages})
 
 
+def format_ids(ids: list[str]) -> str:
+    return f"ID{'s' if len(ids) > 1 else ''} {join(ids)}"
+
+
 def describe(jobs: Collection[Job], release: str) -> Iterator[str]:
     for user in sorted({job.user for job in jobs}):
         if cancelled := [job.id for job in jobs if job.user == user and job.is_running]:
-            yield f"Cancelled the running jobs of {user}: {join(cancelled)}."
+            yield f"Cancelled the running jobs of {user} ({format_ids(cancelled)})."
         if held := [job.id for job in jobs if job.user == user and job.id not in cancelled]:
             yield (
-                f"Held the queued jobs of {user}: {join(held)}. If you unlock the account, "
+                f"Held the queued jobs of {user} ({format_ids(held)}). If you unlock the account, "
                 f"{user} can release them with `{release} JOB`."
             )

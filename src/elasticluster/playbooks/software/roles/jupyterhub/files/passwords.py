@@ -23,7 +23,7 @@ from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accou
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import map_addresses
-from elasticluster.playbooks.software.roles.jupyterhub.files.staff import list_staff
+from elasticluster.playbooks.software.roles.jupyterhub.files.staff import list_staff, load_groups
 
 PASSWORDS = Path("/etc/jupyterhub/passwords")
 REVOKED = Path("/etc/jupyterhub/revoked")  # the hub ends the sessions of the users named here
@@ -113,7 +113,13 @@ def print_passwords() -> None:
         for user in list_users()
     ]
     names = list_users()
-    report(users=users, addresses=map_addresses(names), staff=list_staff(names), https=describe_https())
+    report(
+        users=users,
+        addresses=map_addresses(names),
+        staff=list_staff(names),
+        refused=load_groups().get("refused", []),
+        https=describe_https(),
+    )
 
 
 def main(verb: str, *args: str) -> None:

@@ -11,9 +11,13 @@ from elasticluster.playbooks.nodelib import map_parallel
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import PEOPLE_FILE, has_sudo
 
 
+def load_groups() -> dict[str, list[str]]:
+    return dict(json.loads(PEOPLE_FILE.read_text())["groups"]) if PEOPLE_FILE.exists() else {}
+
+
 def list_staff(users: Collection[str]) -> list[str]:
     """Return the teachers, and the users who may use sudo."""
-    groups = json.loads(PEOPLE_FILE.read_text())["groups"] if PEOPLE_FILE.exists() else {}
+    groups = load_groups()
     students = {*groups.pop("students", ())}
     staff = {user for members in groups.values() for user in members}
     if shutil.which("sudo"):

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 import ssl
 from pathlib import Path
@@ -118,7 +119,12 @@ def _check_teachers(teachers: list[str], cluster: Any) -> str:
     addresses = _list_addresses(cluster.variables[cluster.kind])
     for teacher in teachers:
         if "@" in teacher and "{{" not in teacher and teacher.lower() not in addresses:
-            advice = cluster.suggest(teacher, addresses) or "add the teacher to it, or give an account's name"
+            # A whole class shares its domain, so that does not make two addresses alike.
+            names = difflib.get_close_matches(
+                teacher.partition("@")[0], [a.partition("@")[0] for a in addresses], cutoff=0.8
+            )
+            similar = {address for address in addresses if address.partition("@")[0] in names}
+            advice = cluster.suggest(teacher, similar) or "add the teacher to it, or give an account's name"
             return f"the roster has no address {teacher!r}; {advice}"
     return check_users([teacher for teacher in teachers if "@" not in teacher], cluster)
 
