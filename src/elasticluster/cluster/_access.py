@@ -111,7 +111,8 @@ def upload(
 ) -> None:
     sources = _expand_sources(source)
     copy = partial(copy_files, handle, sources, destination, upload=True, exclude=exclude, sudo=sudo)
-    use_node(handle, node, lambda host: copy(host=host))
+    copied = use_node(handle, node, lambda host: copy(host=host))
+    handle.block.note_saved(copied.entries, uploaded=True)
 
 
 def download(
@@ -132,6 +133,7 @@ def download(
 
     def fetch(host: SshTarget) -> bool:
         copied = copy(host=host)
+        handle.block.note_saved(copied.entries)
         if copied.dangling:
             _check_other_nodes(handle, host.name, copied.dangling)
         return copied.is_exact

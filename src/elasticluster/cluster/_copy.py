@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import TypeAlias
 
+from elasticluster._node.run.tree import Entry
 from elasticluster.cluster._handle import Handle
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
@@ -21,10 +22,12 @@ class Copied:
     Attributes:
         is_exact: false, after a warning, if the copy may be incomplete, as when files kept changing.
         dangling: the missing targets of the copied links.
+        entries: those of an exact copy, each with the directory that its path is relative to.
     """
 
     is_exact: bool = True
     dangling: Sequence[str] = ()
+    entries: Mapping[Entry, str] = field(default_factory=dict)
 
 
 def copy_files(
@@ -61,8 +64,7 @@ def copy_files(
     copier = Copier(handle.runner, host, handle.listener, upload=upload, user="root" if sudo else "")
     copier.may_rename = may_rename
     is_exact = copier.copy(paths, target, exclude)
-    handle.block.note_saved(copier.copied, uploaded=upload)
-    return Copied(is_exact=is_exact, dangling=copier.dangling)
+    return Copied(is_exact=is_exact, dangling=copier.dangling, entries=copier.copied)
 
 
 def check_paths(

@@ -31,13 +31,17 @@ _CACHES_RE = re.compile(r"\.cache|__pycache__|node_modules|\.elasticluster(-.+)?
 # `python -m venv .`.
 _ENVIRONMENTS = {
     "pyvenv.cfg": re.compile(
-        r"bin|include|lib(64)?/(python|pypy)[^/]+|(etc|share)/(doc|jupyter|man|applications|icons)"
+        r"bin/((de)?activate[\w.]*|Activate\.ps1|pip[\d.]*|python[\d.]*)|include"
+        r"|lib(64)?/(python|pypy)[^/]+|(etc|share)/(doc|jupyter|man|applications|icons)"
         r"|pyvenv\.cfg|CACHEDIR\.TAG|\.(gitignore|lock)"
     ),
     "conda-meta": re.compile(
         r"bin|sbin|lib|lib64|libexec|include|share|etc|man|ssl|var/cache|fonts|shell|pkgs|condabin|_conda"
         r"|compiler_compat|conda-meta|\w+-conda\w*-linux-gnu|CACHEDIR\.TAG|LICENSE\.txt|\.(gitignore|condarc)"
     ),
+}
+_VIRTUAL_ENVIRONMENT = {
+    *("bin", "etc", "include", "lib", "lib64", "share", "pyvenv.cfg", "CACHEDIR.TAG", ".gitignore", ".lock"),
 }
 
 
@@ -50,6 +54,8 @@ class WorkFilter:
     def select(self, directory: Path, names: Collection[str], *, is_home: bool = False) -> list[str]:
         """Return the entries of a directory that may be, or may contain, somebody's work."""
         environment = next((rule for marker, rule in _ENVIRONMENTS.items() if marker in names), None)
+        if "pyvenv.cfg" in names and _VIRTUAL_ENVIRONMENT.issuperset(names):  # nobody works in it
+            names = [name for name in names if name != "bin"]
         if is_home or environment:
             rules = filter(None, (_SETTINGS_RE if is_home else None, environment))
             self._rules[directory] = re.compile("|".join(f"(?:{rule.pattern})" for rule in rules))
