@@ -35,7 +35,6 @@ LEFTOVERS = (
     *("ompi.*", "sem.*", "sm_segment.*", "vader_segment.*", "psm*_shm*", "nccl-*", "__KMP_REGISTERED_LIB_*"),
     *(
         "ray",
-        "spark-*-*-*-*-*",
         "blockmgr-*",
         "nxf-*",
         "joblib_memmapping_folder_*",
