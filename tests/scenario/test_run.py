@@ -486,14 +486,13 @@ def test_failed_chained_job_is_reported_even_after_the_scheduler_purges_it():
     assert run.events[-1].text == "Follow-on job 2 failed: exit code 3"
 
 
-@pytest.mark.parametrize(("directory", "is_held"), [("/scratch/x", True), ("/scratch2", False)])
-def test_watcher_keeps_the_cluster_awake_if_a_job_has_run_in_scratch_space(monkeypatch, directory, is_held):
-    run = LocalRun(set_jobs({"id": "2", "state": "finished", "directory": directory})).submit("true")
-    run.call("clean", keep=True)  # ends its own watcher
-    Path("elasticluster-runs/a/watcher").touch()
-    monkeypatch.setattr(agent, "STAY_AWAKE", ("tee", "awake-until"))
-    agent.Agent("a", ["python3", "job.py"]).watch(["/scratch"])
-    assert Path("awake-until").exists() == is_held
+def test_watcher_is_started_again_for_a_job_that_has_not_ended():
+    run = LocalRun(set_jobs({"id": "2", "state": "queued"})).submit("true")
+    run.call("clean", keep=True)  # ends the watcher, as a power-off does
+    run.call("restart_watcher")
+    set_jobs({"id": "2", "state": "finished", "error": "exit code 3"})
+    assert poll(lambda: "exit code 3" in Path("elasticluster-runs/a/jobs").read_text(), 60)
+    run.call("clean", keep=True)
 
 
 def test_cancelling_a_run_keeps_jobs_that_may_not_belong_to_it():
@@ -584,7 +583,7 @@ def test_job_watcher_process_of_a_detached_run_does_not_prevent_an_idle_pause(si
     ]
     set_jobs({"id": "2", "state": "finished"})
     assert simulation.run(attach).code == 7
-    assert [monitor.is_query(process, processes) for process in watchers] == [True]
+    assert {monitor.is_query(process, processes) for process in watchers} == {True}  # also its query, if any
 
 
 def is_session_in(pid, directory):

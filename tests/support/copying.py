@@ -34,7 +34,8 @@ class Copy:
 
     def as_typed(self, *paths, exclude=()):
         self.events.clear()
-        return self._copy(paths[:-1], paths[-1], exclude=exclude).is_exact
+        *sources, destination = paths  # as with `cp`, only a single source can get a new name
+        return self._copy(sources[0] if len(sources) == 1 else sources, destination, exclude=exclude).is_exact
 
     def read(self, kind):
         return "\n".join(event.text for event in self.events if isinstance(event, kind))
