@@ -136,12 +136,14 @@ def delete_builders(operation: Operation, builders: Sequence[Instance], reason: 
         errors = dict.fromkeys(ids, error)
     for builder in builders:
         label = f"the image builder of '{builder.tags.kind}' nodes, {builder.id}"
+        cluster = operation.cluster
         if builder.id in errors:
             operation.warn(f"Could not delete {label}: {errors[builder.id]}")
-            continue
-        operation.note(f"Deleted {label}: {reason}.")
-        cluster = note_builder_stop(operation.cluster, builder.tags.kind, context.wall_time())
-        if build := cluster.image_builds.get(builder.tags.kind):  # its image is complete, or never will be
+        else:
+            operation.note(f"Deleted {label}: {reason}.")
+            cluster = note_builder_stop(cluster, builder.tags.kind, context.wall_time())
+        # Its image is complete, or never will be. The autoscaler must not wait for it any longer.
+        if build := cluster.image_builds.get(builder.tags.kind):
             cluster = cluster.with_build(builder.tags.kind, replace(build, captured=0))
         operation.cluster = cluster
     return [builder for builder in builders if builder.id in errors]
