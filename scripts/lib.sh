@@ -193,8 +193,16 @@ install_engine() {
   apt_install "${packages[@]}"
 }
 
+remove_stale_pid_file() { # remove_stale_pid_file FILE PROGRAM: unless the process in FILE runs PROGRAM
+  [ -f "$1" ] || return 0
+  [[ $(readlink "/proc/$(cat "$1")/exe") = */"$2"* ]] || rm -f "$1"
+}
+
 start_engine() {
   local deadline=$((SECONDS + 60))
+  # A killed engine leaves these files, and the next one does not start while any process has their PIDs.
+  remove_stale_pid_file /var/run/docker.pid dockerd
+  remove_stale_pid_file /var/run/docker/containerd/containerd.pid containerd
   ENGINE_LOG=$(mktemp /tmp/dockerd-XXXXXX.log)
   say "Starting a Docker engine (log: $ENGINE_LOG)"
   # Use a separate session so that Ctrl-C does not kill the engine, which cleanup still needs.

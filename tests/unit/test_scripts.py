@@ -147,6 +147,18 @@ def test_docker_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Pat
     assert shell(f"{host} use_engine", DOCKER_HOST="").returncode == os.EX_UNAVAILABLE
 
 
+@pytest.mark.parametrize(("program", "kept"), [("sleep", True), ("containerd", False)])
+def test_pid_file_of_a_killed_engine_is_removed_if_another_program_has_the_pid(
+    tmp_path: Path, program: str, kept: bool
+) -> None:
+    pid_file = tmp_path / "engine.pid"
+    with subprocess.Popen(["sleep", "60"]) as process:
+        pid_file.write_text(str(process.pid))
+        shell(f"remove_stale_pid_file {pid_file} {program}")
+        process.kill()
+    assert pid_file.exists() == kept
+
+
 def applies_here(requirement: Requirement) -> bool:
     return not requirement.marker or requirement.marker.evaluate()
 
