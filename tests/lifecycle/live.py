@@ -24,7 +24,7 @@ from tests.lifecycle.cluster import ClusterUnderTest
 from tests.lifecycle.driver import SYSTEMS, BaseDriver, load_driver
 from tests.lifecycle.suite import STEPS, Lifecycle
 
-from elasticluster._settings.masking import redact_value
+from elasticluster._keys.masking import redact_value
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError, UsageError
 from elasticluster.setup.systems import catalog

@@ -11,8 +11,9 @@ from tests.simulation.world import create_world
 from elasticluster._node.autoscaler import installer
 from elasticluster.cluster import Autoscaler
 from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed import frontend, inputs, service
-from elasticluster.cluster._managed.inputs import find_problems
+from elasticluster.cluster._managed import frontend, service
+from elasticluster.config import inputs
+from elasticluster.config.inputs import find_problems
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterLocked, ConfigurationError, CredentialsError, ReadinessError
 from elasticluster.model import InstanceState

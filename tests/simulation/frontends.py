@@ -10,11 +10,12 @@ from tests.support.fakes import FakeIdentities
 from tests.support.local_runner import LocalRunner
 
 from elasticluster.cluster import Autoscaler
-from elasticluster.cluster._managed import control, frontend, inputs, install, maintenance, service
+from elasticluster.cluster._managed import control, frontend, install, maintenance, service
 from elasticluster.cluster._managed.bundle import Bundle
 from elasticluster.cluster._managed.report import RoundReport
 from elasticluster.cluster._managed.settings import ServiceSettings
 from elasticluster.cluster._mirror import link, session
+from elasticluster.config import inputs
 from elasticluster.exceptions import ReadinessError
 from elasticluster.model import InstanceState
 from elasticluster.state import codec, server

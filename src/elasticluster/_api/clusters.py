@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TypedDict, Unpack
 
 from elasticluster._api.usage import find_usage, list_usage
-from elasticluster._settings.masking import redact_value
+from elasticluster._keys.masking import redact_value
 from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
 from elasticluster.cluster import Cluster

@@ -24,7 +24,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from elasticluster._settings.masking import format_config_value
+from elasticluster._keys.masking import format_config_value
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.problems import Position, Problem
 from elasticluster.config.reader import Document, Entry, Section

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from elasticluster._settings.masking import MASK, is_secret, redact_value
+from elasticluster._keys.masking import MASK, is_secret, redact_value
 from elasticluster._util.files import write_private
 from elasticluster._util.hints import CommandLine
 from elasticluster.archives._keys import expand_path, generated_key_path, locate_key_files, read_if_exists

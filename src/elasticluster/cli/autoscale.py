@@ -165,7 +165,7 @@ class Autoscale(Command):
 
         The paths are absolute, because the service starts in the home directory.
         """
-        from elasticluster._settings.masking import redact_value
+        from elasticluster._keys.masking import redact_value
         from elasticluster.config.default import DEFAULT_PATH
         from elasticluster.config.values import is_database
 

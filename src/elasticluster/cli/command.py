@@ -285,7 +285,7 @@ def list_global_options(params: argparse.Namespace) -> list[str]:
     """Return the ``-c`` and ``-s`` options in `params`; passwords are masked."""
     options = ["-c", params.config] if params.config else []
     if params.storage:
-        from elasticluster._settings.masking import redact_value
+        from elasticluster._keys.masking import redact_value
 
         options += ["-s", redact_value("", params.storage)]
     return options

@@ -110,8 +110,8 @@ class ShowConfiguration(Command):
         return "Nothing was changed."
 
     def _change(self) -> int:
+        from elasticluster._api.editing import open_in_editor, set_values, unset_values
         from elasticluster.cli.config_edits import print_edit, read_assignments
-        from elasticluster.conf._editing import open_in_editor, set_values, unset_values
         from elasticluster.config.default import DEFAULT_PATH
 
         params, creator = self.params, self.creator
@@ -190,7 +190,7 @@ def _format_success(names: Sequence[str], paths: Sequence[str], unsupported: Seq
 
 def _format_section(part: Part) -> str:
     """Format a section, with the source of each value as a comment."""
-    from elasticluster._settings.masking import format_config_value
+    from elasticluster._keys.masking import format_config_value
 
     lines = [
         f"{setting.key}={' '.join(format_config_value(setting.value).split())}" for setting in part.settings

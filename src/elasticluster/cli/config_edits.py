@@ -15,8 +15,8 @@ from elasticluster.exceptions import UsageError
 from elasticluster.naming import printable
 
 if TYPE_CHECKING:
+    from elasticluster._api.editing import TemplateEdit
     from elasticluster.conf import Creator
-    from elasticluster.conf._editing import TemplateEdit
     from elasticluster.config.assignments import Assignment
 
 _FROM_INPUT = "-"
@@ -24,7 +24,7 @@ _FROM_INPUT = "-"
 
 def read_assignments(creator: Creator, name: str, arguments: Sequence[str]) -> list[Assignment]:
     """Parse the arguments, reject secrets among them, and read the values that are given as ``-``."""
-    from elasticluster.conf._editing import find_template
+    from elasticluster._api.editing import find_template
     from elasticluster.config.assignments import parse_assignments
     from elasticluster.config.layout import Layout
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from elasticluster._settings.masking import format_overrides
+from elasticluster._keys.masking import format_overrides
 from elasticluster._util.hints import suggest_raising
 from elasticluster.cli.autoscale import format_scaling, read_scaling, scaling_data
 from elasticluster.cli.command import Command, say

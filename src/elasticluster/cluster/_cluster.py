@@ -16,7 +16,7 @@ from typing import Any, Literal, Self, overload
 
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
-from elasticluster._settings.masking import drop_secrets
+from elasticluster._keys.masking import drop_secrets
 from elasticluster.cluster import _access, _backups, _notifications, _steps, _with
 from elasticluster.cluster._access import JobResult, StrPath
 from elasticluster.cluster._arguments import (

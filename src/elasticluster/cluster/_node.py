@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 from elasticluster._compat.mapping import DictAccessMixin, alias
 from elasticluster._compat.signatures import accept_image_keyword
-from elasticluster._settings.masking import drop_secrets
+from elasticluster._keys.masking import drop_secrets
 from elasticluster.cluster._arguments import build_spec
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterError, InstanceError, NodeNotFound

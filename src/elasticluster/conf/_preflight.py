@@ -129,7 +129,7 @@ def _check_autoscaler(configuration: Configuration, template: Template) -> Itera
 def _check_frontend_settings(configuration: Configuration, template: Template) -> Iterator[Problem]:
     """Report the settings that `start` would reject because the autoscaler runs on the frontend."""
     if template.autoscaler and not get_capabilities(template.cloud).local_autoscaler:
-        from elasticluster.cluster._managed import inputs
+        from elasticluster.config import inputs
 
         for problem in inputs.find_problems(template.to_record()):
             message = f"it cannot run on the frontend: {problem}"

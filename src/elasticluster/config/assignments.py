@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
-from elasticluster._settings.masking import format_config_value
+from elasticluster._keys.masking import format_config_value
 from elasticluster.exceptions import UsageError
 
 _NAME_RE = re.compile(r"(?:[\w-]+\.)?[\w-]+", re.ASCII)  # KEY or KIND.KEY

@@ -10,8 +10,8 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, TypeAlias
 
-from elasticluster._settings.environment import find_fallbacks
-from elasticluster._settings.keys import Key
+from elasticluster._keys.environment import find_fallbacks
+from elasticluster._keys.key import Key
 from elasticluster._util.parsing import parse_bool, split_list
 from elasticluster.config.legacy_keys import WITHOUT_EFFECT
 from elasticluster.config.problems import Problem, Report, is_typo

@@ -6,8 +6,8 @@ import contextlib
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import redact_value
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.template import Template
 from elasticluster.exceptions import ClusterConflict, ConfigurationError

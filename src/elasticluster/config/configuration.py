@@ -12,7 +12,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Self
 
-from elasticluster._settings.masking import MASK, format_config_value
+from elasticluster._keys.masking import MASK, format_config_value
 from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.expand import Sections

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from enum import StrEnum
 
-from elasticluster._settings.masking import (
+from elasticluster._keys.masking import (
     MASK,
     collect_secrets,
     format_config_value,

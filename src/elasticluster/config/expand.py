@@ -28,7 +28,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
-from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
+from elasticluster._keys.masking import SCRIPT_KEYS, is_secret
 from elasticluster._util.parsing import parse_bool
 from elasticluster.config.legacy_keys import INVERTED, RENAMED, RENAMED_SUFFIX
 from elasticluster.config.lint import find_indented_keys, lint_value

@@ -1,5 +1,5 @@
 """The definition of a configuration key."""
 
-from elasticluster._settings.keys import Key, KeyType
+from elasticluster._keys.key import Key, KeyType
 
 __all__ = ["Key", "KeyType"]

@@ -6,8 +6,8 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import is_secret, redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import is_secret, redact_value
 from elasticluster.config.counts import Counts
 from elasticluster.config.expand import Sections, strip_environment
 from elasticluster.config.lists import ListType

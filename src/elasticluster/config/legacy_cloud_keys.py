@@ -6,7 +6,7 @@ come from the environment or from the provider's own files are optional.
 
 from __future__ import annotations
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 
 _NETWORKS = "networks or subnets to attach instances to"
 _DISK = "boot disk size, in GB"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from elasticluster._settings.masking import SCRIPT_KEYS, is_secret
+from elasticluster._keys.masking import SCRIPT_KEYS, is_secret
 from elasticluster.config.tables import SECTION_BY_KEY
 
 _SHELL_KEYS = SCRIPT_KEYS | {"ansible_command", "ansible_extra_args", "ssh_proxy_command"}

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Any
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import format_config_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import format_config_value
 from elasticluster._util.parsing import split_list
 from elasticluster.config.assignments import Assignment
 from elasticluster.config.problems import did_you_mean

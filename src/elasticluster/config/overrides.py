@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import SCRIPT_KEYS, is_secret, redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import SCRIPT_KEYS, is_secret, redact_value
 from elasticluster.config.assignments import Assignment
 from elasticluster.config.layout import Layout, check_kind_exists
 from elasticluster.config.problems import OVERRIDE, Problem

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.config.check import parse_section
 from elasticluster.config.legacy_cloud_keys import DOCUMENTED
 from elasticluster.config.legacy_keys import RENAMED_PROVIDER

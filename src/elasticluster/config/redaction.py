@@ -3,8 +3,8 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import collect_secrets, is_secret, redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import collect_secrets, is_secret, redact_value
 from elasticluster.model import ClusterRecord, Json, NodeSpec
 
 

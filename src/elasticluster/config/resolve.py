@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster._util.parsing import quote, split_list
 from elasticluster._util.spelling import closest_match
 from elasticluster.config.backup import resolve_backup

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import MASK, format_config_value, is_secret, mask_secrets, redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import MASK, format_config_value, is_secret, mask_secrets, redact_value
 from elasticluster.config.check import LOGIN_NODE_KEYS, node_entries, parse_entries, with_environment
 from elasticluster.config.expand import Sections
 from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS

@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.config.check import parse_entries
 from elasticluster.config.counts import KindCount
 from elasticluster.config.problems import Problem

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from elasticluster._settings.keys import Key, always_unused, unused_without
+from elasticluster._keys.key import Key, always_unused, unused_without
 
 PROVIDER = Key("provider", "str", required=True, help="cloud provider")
 SETUP_PROVIDER = Key("provider", "str", default="ansible", help="setup provider")

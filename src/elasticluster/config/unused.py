@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, TypeAlias
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster._util.parsing import quote
 from elasticluster.config.check import parse_entries
 from elasticluster.config.legacy_keys import INVERTED, RENAMED, WITHOUT_EFFECT

@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import Any
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster._util.parsing import parse_bool, parse_duration, parse_float, parse_int, quote, split_list
 from elasticluster.config.problems import did_you_mean
 from elasticluster.config.reader import Entry

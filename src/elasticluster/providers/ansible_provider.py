@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.interfaces.demand import Demand
 from elasticluster.engine.interfaces.holds import HeldJob, HoldAction

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, Self
 
-from elasticluster._settings.masking import collect_secrets, mask_secrets, redact_value
+from elasticluster._keys.masking import collect_secrets, mask_secrets, redact_value
 from elasticluster._util.pool import default_workers
 from elasticluster.engine.interfaces.limits import PowerOffEffect
 from elasticluster.engine.ports import CloudProvider, Created

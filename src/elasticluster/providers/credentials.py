@@ -16,7 +16,7 @@ from string import Template
 
 import yaml
 
-from elasticluster._settings.masking import collect_secrets
+from elasticluster._keys.masking import collect_secrets
 from elasticluster.model import ComponentRef, Json
 from elasticluster.providers.registry import cloud_keys, get_capabilities
 

@@ -11,9 +11,9 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
-from elasticluster._settings import environment
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import redact_value
+from elasticluster._keys import environment
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import redact_value
 from elasticluster.exceptions import CredentialsError
 from elasticluster.model import ComponentRef
 

@@ -11,8 +11,8 @@ from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Any, NamedTuple
 
-from elasticluster._settings import environment
-from elasticluster._settings.keys import Key
+from elasticluster._keys import environment
+from elasticluster._keys.key import Key
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import CLOUD_GROUP, SETUP_GROUP

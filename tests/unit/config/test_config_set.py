@@ -11,9 +11,9 @@ import pytest
 
 import elasticluster
 from elasticluster.cli.app import main
-from elasticluster.config import editable_file
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.editor import TemplateEditor
+from elasticluster.config.edit import editable_file
+from elasticluster.config.edit.editor import TemplateEditor
 from elasticluster.exceptions import ConfigurationError
 
 SHARED = """\

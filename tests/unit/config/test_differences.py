@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from elasticluster._settings.masking import MASK
+from elasticluster._keys.masking import MASK
 from elasticluster.config.differences import (
     Difference,
     Disposition,

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from elasticluster.config.assignments import Assignment
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.editor import TemplateEditor
+from elasticluster.config.edit.editor import TemplateEditor
 from elasticluster.exceptions import UsageError
 
 VERSION_1 = """\

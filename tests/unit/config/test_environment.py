@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._settings import environment
+from elasticluster._keys import environment
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 
 AUTH_URL = "https://cloud.example.org:5000/v3"

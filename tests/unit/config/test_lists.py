@@ -2,7 +2,7 @@
 
 import pytest
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.config.assignments import Assignment, list_assignments, parse_assignments
 from elasticluster.config.lists import ListType
 from elasticluster.exceptions import UsageError

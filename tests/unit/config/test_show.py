@@ -3,7 +3,7 @@
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster._settings.masking import MASK
+from elasticluster._keys.masking import MASK
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
 
 

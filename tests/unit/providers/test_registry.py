@@ -216,7 +216,7 @@ def test_record_with_conflicting_endpoints_is_rejected(snapshot: Snapshot) -> No
 def test_provider_created_from_a_record_ignores_the_environment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    source = "from elasticluster._settings import environment\n" + THIRD_PARTY.replace(
+    source = "from elasticluster._keys import environment\n" + THIRD_PARTY.replace(
         "self.url = url", "self.url = environment.get_environ().get('SOME_URL', url)"
     )
     (tmp_path / "curious_clouds.py").write_text(source)

@@ -45,7 +45,7 @@ class WorkingFiles:
 
     def save(self) -> None:
         """Replace the copies after a setup has succeeded. A failure to copy does not make that setup fail."""
-        from elasticluster.cluster._managed.inputs import find_inputs
+        from elasticluster.config.inputs import find_inputs
 
         self._delete()
         setup, partial = self._handle.settings.setup, self._copies.with_name("partial")
@@ -78,7 +78,7 @@ class WorkingFiles:
         """Return a context whose setup provider reads the copies, if an edit is waiting."""
         if not self.describe_waiting():
             return context
-        from elasticluster.cluster._managed.inputs import find_named_paths, relocate
+        from elasticluster.config.inputs import find_named_paths, relocate
 
         handle, setup = self._handle, self._handle.settings.setup
         copies = {text: Path(f"{self._copies}{path}") for text, path in find_named_paths(setup).items()}

@@ -13,8 +13,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from urllib.parse import quote
 
-from elasticluster._settings.keys import Key
-from elasticluster._settings.masking import MASK, collect_secrets, redact_value
+from elasticluster._keys.key import Key
+from elasticluster._keys.masking import MASK, collect_secrets, redact_value
 from elasticluster.config.redaction import redact_record
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, ComponentRef, Json

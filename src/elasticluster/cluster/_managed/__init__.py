@@ -26,7 +26,8 @@ def check(handle: Handle, draft: Draft) -> None:
     record = draft.record
     if not (record.autoscaler and record.autoscaler.enabled):
         return
-    from elasticluster.cluster._managed import inputs, local
+    from elasticluster.cluster._managed import local
+    from elasticluster.config import inputs
 
     if runs_on_frontend(record, draft.cloud_provider):
         if handle.stored and not record.stored_on:

@@ -15,9 +15,9 @@ from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._managed import frontend, handover
 from elasticluster.cluster._managed.bundle import Bundle, bundle_software
-from elasticluster.cluster._managed.inputs import Inputs, check_inputs, find_inputs, find_problems, reject
 from elasticluster.cluster._managed.maintenance import find_proxy
 from elasticluster.cluster._managed.settings import ServiceSettings, digest_setup
+from elasticluster.config.inputs import Inputs, check_inputs, find_inputs, find_problems, reject
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.images.selection import describe_image
 from elasticluster.engine.managed import identity

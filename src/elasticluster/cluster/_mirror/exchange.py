@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 
-from elasticluster._settings.masking import drop_secrets
+from elasticluster._keys.masking import drop_secrets
 from elasticluster.cluster._edits.fallback import follow
 from elasticluster.exceptions import StateError
 from elasticluster.model import (

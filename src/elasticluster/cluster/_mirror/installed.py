@@ -31,7 +31,7 @@ def _can_run(edited: ClusterRecord, installed: ClusterRecord) -> bool:
     """Return whether the frontend has everything that the edited setup needs."""
     if edited.setup == installed.setup:
         return True
-    from elasticluster.cluster._managed.inputs import find_named_paths, find_problems
+    from elasticluster.config.inputs import find_named_paths, find_problems
 
     if find_problems(edited):
         return False

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from elasticluster._settings.masking import format_overrides
+from elasticluster._keys.masking import format_overrides
 from elasticluster._util.hints import CommandLine, format_set_options, format_start
 from elasticluster.cluster._edits.waiting import get_overrides
 from elasticluster.cluster._workflows.edits import Edits, Scope, is_flavor_edit

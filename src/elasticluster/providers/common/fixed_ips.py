@@ -6,7 +6,7 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.exceptions import SubnetError
 from elasticluster.model import ClusterRecord, InstanceRequest, NodeSpec
 from elasticluster.naming import format_names

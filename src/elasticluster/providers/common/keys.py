@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from elasticluster._settings.keys import Key, unused_with
+from elasticluster._keys.key import Key, unused_with
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.tags import PREFIX
 

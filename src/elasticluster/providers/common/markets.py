@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.model import InstanceRequest, Json
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 from elasticluster.providers import create_lazy_getattr
 
 if TYPE_CHECKING:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlsplit
 
-from elasticluster._settings import environment
+from elasticluster._keys import environment
 from elasticluster.engine.progress import trace
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef

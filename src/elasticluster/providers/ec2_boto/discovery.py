@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Mapping, Sequence
 from typing import ClassVar
 
-from elasticluster._settings.environment import read_fallbacks
+from elasticluster._keys.environment import read_fallbacks
 from elasticluster._util.parsing import parse_bool
 from elasticluster.exceptions import CredentialsError, VpcError
 from elasticluster.model import NodeSpec

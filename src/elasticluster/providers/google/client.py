@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from elasticluster._settings import environment
+from elasticluster._keys import environment
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.naming import new_uuid

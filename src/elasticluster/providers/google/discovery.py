@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import ClassVar
 
-from elasticluster._settings.environment import read_fallbacks
+from elasticluster._keys.environment import read_fallbacks
 from elasticluster.exceptions import ConfigurationError, SubnetError
 from elasticluster.model import NodeSpec
 from elasticluster.providers.common.discovery import Discovery

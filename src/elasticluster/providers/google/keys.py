@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
-from elasticluster._settings.keys import Key, always_unused, unused_without
+from elasticluster._keys.key import Key, always_unused, unused_without
 from elasticluster.providers.common.fixed_ips import FLOATING_IP
 from elasticluster.providers.common.keys import (
     CLOSE_TOGETHER,

@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._settings import environment
+from elasticluster._keys import environment
 from elasticluster.exceptions import CloudProviderError, CredentialsError
 from elasticluster.model import ComponentRef
 from elasticluster.providers.common.connection import Action, CloudClient, silence_logger

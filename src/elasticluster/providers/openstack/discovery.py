@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, ClassVar
 
-from elasticluster._settings.environment import read_fallbacks
+from elasticluster._keys.environment import read_fallbacks
 from elasticluster.exceptions import CredentialsError
 from elasticluster.model import NodeSpec
 from elasticluster.providers.common.discovery import LOGIN_USERS, Discovery

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from elasticluster._settings.keys import Key, always_unused, unused_with, unused_without
+from elasticluster._keys.key import Key, always_unused, unused_with, unused_without
 from elasticluster.providers.common.keys import (
     CLOSE_TOGETHER,
     NETWORK_IDS,

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from ipaddress import IPv4Network
 from typing import TYPE_CHECKING, Any
 
-from elasticluster._settings.keys import Key, always_unused
+from elasticluster._keys.key import Key, always_unused
 from elasticluster._util.hostlist import parse_hosts
 from elasticluster.providers import create_lazy_getattr
 

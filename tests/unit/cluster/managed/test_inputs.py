@@ -11,10 +11,10 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from elasticluster.cluster._managed import inputs
 from elasticluster.cluster._managed.bundle import LOCKS, Bundle, bundle_software
-from elasticluster.cluster._managed.inputs import check_inputs, find_inputs, find_problems, relocate
 from elasticluster.cluster._managed.maintenance import find_proxy
+from elasticluster.config import inputs
+from elasticluster.config.inputs import check_inputs, find_inputs, find_problems, relocate
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec
 from elasticluster.providers.bundled import EXTRAS

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from tests.clouds.assertions import assert_mentions
 
-from elasticluster._settings.environment import read_fallbacks
+from elasticluster._keys.environment import read_fallbacks
 from elasticluster.exceptions import CredentialsError
 from elasticluster.providers.openstack import CLOUD_KEYS
 from elasticluster.providers.openstack.credentials import (

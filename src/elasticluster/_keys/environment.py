@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 
 _hidden: ContextVar[bool] = ContextVar("hidden", default=False)
 

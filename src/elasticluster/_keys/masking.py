@@ -10,7 +10,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import TYPE_CHECKING
 
-from elasticluster._settings.keys import Key
+from elasticluster._keys.key import Key
 
 if TYPE_CHECKING:
     from elasticluster.model import Json

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from elasticluster._settings.masking import MASK, is_secret, mask_secrets, redact_value
+from elasticluster._keys.masking import MASK, is_secret, mask_secrets, redact_value
 from elasticluster.config.layout import Layout, list_fallbacks
 from elasticluster.config.problems import Position
 from elasticluster.config.reader import Document, Entry

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from elasticluster._settings.masking import SCRIPT_KEYS
+from elasticluster._keys.masking import SCRIPT_KEYS
 from elasticluster.config.assignments import Assignment
-from elasticluster.config.editable_file import EditableFile, save_files
+from elasticluster.config.edit.editable_file import EditableFile, save_files
 from elasticluster.config.expand import canonical_key, expand_environment, list_bare_variables
 from elasticluster.config.layout import Layout, check_kind_exists
 from elasticluster.config.legacy_keys import INVERTED

@@ -13,9 +13,9 @@ from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Scope, plan_edits
 from elasticluster.conf._creator import Creator
 from elasticluster.config import clouds
-from elasticluster.config.changes import SettingChange
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.differences import refine_differences
+from elasticluster.config.edit.changes import SettingChange
 from elasticluster.config.layout import list_fallbacks
 from elasticluster.config.template import Template
 from elasticluster.exceptions import ClusterConflict, ConfigurationError, ElastiClusterError

@@ -12,14 +12,14 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from elasticluster._api.affected import AffectedCluster, describe_cluster, load_records, reject_cloud_change
 from elasticluster._util.hints import CommandLine
-from elasticluster.conf._affected import AffectedCluster, describe_cluster, load_records, reject_cloud_change
 from elasticluster.conf._creator import Creator
 from elasticluster.conf._preflight import find_problems
 from elasticluster.config.assignments import Assignment, check_name
-from elasticluster.config.changes import SettingChange, list_changes
 from elasticluster.config.configuration import Configuration
-from elasticluster.config.editor import TemplateEditor, find_template_file
+from elasticluster.config.edit.changes import SettingChange, list_changes
+from elasticluster.config.edit.editor import TemplateEditor, find_template_file
 from elasticluster.config.layout import Layout
 from elasticluster.config.problems import Position, Problem, build_error
 from elasticluster.exceptions import ConfigurationError, ElastiClusterError, UsageError
