@@ -17,8 +17,9 @@ import pytest
 from tests.simulation.world import KILLED, create_world
 from tests.support.local_runner import locate_local_agent
 
+from elasticluster._node.files import copier, tree
 from elasticluster._node.limits import monitor
-from elasticluster._node.run import agent, copier, tree
+from elasticluster._node.run import agent
 from elasticluster.cli.app import main
 from elasticluster.cluster import Autoscaler, Run
 from elasticluster.cluster._handle import Handle

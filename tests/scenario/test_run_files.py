@@ -10,7 +10,7 @@ from tests.simulation.world import create_world
 from tests.support.local_runner import locate_local_agent
 
 import elasticluster
-from elasticluster._node.run import copier
+from elasticluster._node.files import copier
 from elasticluster.cluster import ClusterKeptWarning, _access
 from elasticluster.cluster._copy import Copied
 from elasticluster.cluster._run.remote import DisconnectedError, Remote

@@ -84,7 +84,7 @@ def cluster(world):
     cluster.listener = cluster.events.append
     Handle.of(cluster).runner = LocalRunner(lambda _target, command: command.argv)
     world._patch.setattr(copy, "build_script_argv", partial(copy.build_script_argv, isolated=False))
-    world._patch.setattr("elasticluster._node.run.copier.has_rsync", lambda: False)
+    world._patch.setattr("elasticluster._node.files.copier.has_rsync", lambda: False)
     return cluster
 
 

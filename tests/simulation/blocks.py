@@ -7,7 +7,7 @@ from tests.simulation.data import HOME
 from tests.simulation.world import print_event
 
 import elasticluster
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files.tree import Entry
 from elasticluster.cluster._handle import Handle
 
 TURNS = ["fail_in_block"] * 2

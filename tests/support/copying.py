@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 from elasticluster import Cluster, JsonRepository
-from elasticluster._node.run import copier
+from elasticluster._node.files import copier
 from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster._copy import copy_files
 from elasticluster.model import NodeState

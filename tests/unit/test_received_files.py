@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.received import Receipts
-from elasticluster._node.run.selection import Selection
-from elasticluster._node.run.tree import send_files
+from elasticluster._node.files import copier
+from elasticluster._node.files.received import Receipts
+from elasticluster._node.files.selection import Selection
+from elasticluster._node.files.tree import send_files
 from elasticluster.ssh.guest_copy import hash_source
 
 

@@ -13,9 +13,9 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from elasticluster._node.files.tree import is_within, resolve
 from elasticluster._node.run.home import HOMES, find_new_files, find_root, is_users_own
 from elasticluster._node.run.links import RUNS, is_bookkeeping, list_network_mounts
-from elasticluster._node.run.tree import is_within, resolve
 from elasticluster.playbooks.nodelib import report
 
 

@@ -14,6 +14,7 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
+from elasticluster._node.files.tree import is_within, resolve
 from elasticluster._node.run.links import (
     JOB_DIRECTORIES,
     RUNS,
@@ -23,7 +24,6 @@ from elasticluster._node.run.links import (
     list_network_mounts,
     reach,
 )
-from elasticluster._node.run.tree import is_within, resolve
 from elasticluster.playbooks.nodelib import report
 
 RUN_LINKS = f"~/{RUNS}/*"

@@ -46,7 +46,7 @@ class CopyFiles(Command):
         user.add_argument("--sudo", action="store_true", help="Read or write the node's files as root.")
 
     def execute(self) -> int:
-        from elasticluster._node.run.copier import RenameError
+        from elasticluster._node.files.copier import RenameError
         from elasticluster.cli.progress import print_event
         from elasticluster.cluster._copy import copy_files
         from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests

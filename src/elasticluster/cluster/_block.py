@@ -17,7 +17,7 @@ from elasticluster._util.hints import use_options
 from elasticluster.naming import new_uuid
 
 if TYPE_CHECKING:
-    from elasticluster._node.run.tree import Entry
+    from elasticluster._node.files.tree import Entry
 
 
 @dataclass(slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TypeAlias
 
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files.tree import Entry
 from elasticluster.cluster._handle import Handle
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget

@@ -13,11 +13,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import IO, Any, NotRequired, TypedDict
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.selection import Omissions, Selection
-from elasticluster._node.run.sources import Listing, list_sources
-from elasticluster._node.run.spelling import Expander, SpellingError
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files import copier
+from elasticluster._node.files.selection import Omissions, Selection
+from elasticluster._node.files.sources import Listing, list_sources
+from elasticluster._node.files.spelling import Expander, SpellingError
+from elasticluster._node.files.tree import Entry
 from elasticluster._util.openssh import ENVIRONMENT
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, decode_reply

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, TypeAlias
 
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files.tree import Entry
 
 
 def _check(entry: Entry) -> Entry:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 
-from elasticluster._node.run.selection import Omissions, Rule
+from elasticluster._node.files.selection import Omissions, Rule
 from elasticluster._util.text import decode_text
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.exceptions import UsageError

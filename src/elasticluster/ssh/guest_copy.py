@@ -9,10 +9,10 @@ import stat
 from collections.abc import Callable, Collection, Container, Iterator, Mapping
 from pathlib import Path
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.sources import Listing
-from elasticluster._node.run.tree import Entry, hash_files, resolve
-from elasticluster._node.run.versions import identify, list_names
+from elasticluster._node.files import copier
+from elasticluster._node.files.sources import Listing
+from elasticluster._node.files.tree import Entry, hash_files, resolve
+from elasticluster._node.files.versions import identify, list_names
 from elasticluster.model import Json
 from elasticluster.ssh.copy import Copier
 from elasticluster.ssh.transfer import Stream

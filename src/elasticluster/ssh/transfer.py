@@ -7,10 +7,10 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import IO, NamedTuple, NotRequired, TypeAlias, TypedDict
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.copier import Target
-from elasticluster._node.run.sources import Listing
-from elasticluster._node.run.tree import Entry, hash_files, send_files
+from elasticluster._node.files import copier
+from elasticluster._node.files.copier import Target
+from elasticluster._node.files.sources import Listing
+from elasticluster._node.files.tree import Entry, hash_files, send_files
 from elasticluster._util.replies import Line, reject_reply
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.progress.meter import Meter, format_files

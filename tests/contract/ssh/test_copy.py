@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from tests.support.copying import both_directions, create, every_way, list_files, over, start_copying
 
-from elasticluster._node.run.tree import CHUNK, Entry
+from elasticluster._node.files.tree import CHUNK, Entry
 from elasticluster._util.replies import ReplyError
 from elasticluster.engine.events import Notice, Transferred, Warned
 from elasticluster.engine.progress import meter

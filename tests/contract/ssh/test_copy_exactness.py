@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from tests.support.copying import both_directions, create, list_files, mostly, over, start_copying
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files import copier
+from elasticluster._node.files.tree import Entry
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterError, UsageError
 

@@ -8,8 +8,8 @@ import pytest
 from tests.support.copying import create, list_files, over, start_copying
 from tests.support.mac.computer import mount_exfat
 
-from elasticluster._node.run import copier
-from elasticluster._node.run.tree import Entry
+from elasticluster._node.files import copier
+from elasticluster._node.files.tree import Entry
 from elasticluster.exceptions import ClusterError
 from elasticluster.ssh.copy import Copier
 

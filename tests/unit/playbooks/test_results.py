@@ -12,10 +12,10 @@ from unittest.mock import Mock, call
 import pytest
 
 from elasticluster._node import unsaved
+from elasticluster._node.files.selection import Selection
 from elasticluster._node.limits import results
 from elasticluster._node.run.agent import Agent
 from elasticluster._node.run.results import Results
-from elasticluster._node.run.selection import Selection
 from elasticluster._node.run.workdir import WorkingDirectory
 from elasticluster.ssh.exclusions import compile_patterns
 

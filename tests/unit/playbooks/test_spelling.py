@@ -9,7 +9,7 @@ from random import Random
 import pytest
 from tests.support.path_spellings import expand_in_bash, generate_tree, spell_home, spell_source
 
-from elasticluster._node.run.spelling import Expander, SpellingError
+from elasticluster._node.files.spelling import Expander, SpellingError
 
 
 @pytest.fixture(autouse=True)

@@ -14,8 +14,8 @@ import threading
 import time
 from pathlib import Path
 
+from elasticluster._node.files.tree import is_within, resolve
 from elasticluster._node.run.links import RUNS, find_home, identify
-from elasticluster._node.run.tree import is_within, resolve
 from elasticluster._node.unsaved import Disks
 from elasticluster.playbooks.nodelib import report
 

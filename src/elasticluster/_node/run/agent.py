@@ -19,15 +19,15 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+from elasticluster._node.files.copier import Target
+from elasticluster._node.files.tree import Entry, hash_files, send_files
 from elasticluster._node.run.advice import advise_on_software, read_tail
-from elasticluster._node.run.copier import Target
 from elasticluster._node.run.deadlock import TIMEOUTS, Deadlock
 from elasticluster._node.run.ending import announce_end
 from elasticluster._node.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
 from elasticluster._node.run.links import RUNS, find_home
 from elasticluster._node.run.progress import Reporter, kill
 from elasticluster._node.run.script import install_script, read_login_environment, read_output, summarize
-from elasticluster._node.run.tree import Entry, hash_files, send_files
 from elasticluster._node.run.workdir import WorkingDirectory
 from elasticluster.playbooks.nodelib import poll, run
 

@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.run.selection import Rule
+from elasticluster._node.files.selection import Rule
 
 
 class Wanted:

@@ -12,8 +12,8 @@ from collections.abc import Callable, Collection, Iterator
 from functools import partial
 from pathlib import Path
 
+from elasticluster._node.files.tree import has_vanished, is_within, resolve
 from elasticluster._node.run.links import list_network_mounts
-from elasticluster._node.run.tree import has_vanished, is_within, resolve
 
 HOMES = Path("/home")
 

@@ -10,7 +10,7 @@ import stat
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from elasticluster._node.run.tree import has_vanished, is_within, resolve
+from elasticluster._node.files.tree import has_vanished, is_within, resolve
 
 RUNS = "elasticluster-runs"
 JOB_DIRECTORIES = ".jobs"  # in scratch space; each job's $TMPDIR there is deleted when the job ends

@@ -16,6 +16,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from elasticluster._node.files.tree import Entry, Found, inspect, is_within, resolve, walk
 from elasticluster._node.run.fetching import Wanted
 from elasticluster._node.run.home import find_new_files, find_root, is_users_own
 from elasticluster._node.run.links import (
@@ -27,7 +28,6 @@ from elasticluster._node.run.links import (
     list_homes,
     reach,
 )
-from elasticluster._node.run.tree import Entry, Found, inspect, is_within, resolve, walk
 
 
 class Link(NamedTuple):

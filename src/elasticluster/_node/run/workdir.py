@@ -11,10 +11,10 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.run.copier import Target, prepare, receive
+from elasticluster._node.files.copier import Target, prepare, receive
+from elasticluster._node.files.tree import Entry, is_within, walk
 from elasticluster._node.run.links import JOB_DIRECTORIES
 from elasticluster._node.run.results import Results, fingerprint
-from elasticluster._node.run.tree import Entry, is_within, walk
 from elasticluster.playbooks.nodelib import run
 
 

@@ -8,11 +8,11 @@ import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
+from elasticluster._node.files.selection import Selection
+from elasticluster._node.files.sources import merge
+from elasticluster._node.files.spelling import Expander
+from elasticluster._node.files.tree import Entry
 from elasticluster._node.run.script import DIRECTIVE_RE
-from elasticluster._node.run.selection import Selection
-from elasticluster._node.run.sources import merge
-from elasticluster._node.run.spelling import Expander
-from elasticluster._node.run.tree import Entry
 from elasticluster._util.text import decode_text
 from elasticluster.cluster._copy import list_paths
 from elasticluster.engine.events import Listener, Notice, ignore

@@ -9,10 +9,11 @@ import stat
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from elasticluster._node.run import agent, copier
+from elasticluster._node.files import copier
+from elasticluster._node.files.sources import Listing
+from elasticluster._node.files.tree import Entry, is_special
+from elasticluster._node.run import agent
 from elasticluster._node.run.results import digest
-from elasticluster._node.run.sources import Listing
-from elasticluster._node.run.tree import Entry, is_special
 from elasticluster._util.files import sync_directory
 from elasticluster.cluster._run.inputs import check_directives, get_uploads, list_upload, read_script
 from elasticluster.cluster._run.remote import Remote

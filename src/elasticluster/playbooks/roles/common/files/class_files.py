@@ -15,7 +15,7 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import report
 
-DIRECTORY = Path("/home/class-files")  # also in _node/run/copier.py
+DIRECTORY = Path("/home/class-files")  # also in _node/files/copier.py
 
 
 def main(login: str, *guests: str) -> None:

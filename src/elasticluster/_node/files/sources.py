@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from elasticluster._node.run.selection import Omissions, Selection
-from elasticluster._node.run.spelling import Expander
-from elasticluster._node.run.tree import Entry, has_vanished
+from elasticluster._node.files.selection import Omissions, Selection
+from elasticluster._node.files.spelling import Expander
+from elasticluster._node.files.tree import Entry, has_vanished
 
 
 class Listing(NamedTuple):

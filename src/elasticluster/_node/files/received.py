@@ -11,8 +11,8 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from elasticluster._node.run.tree import Entry, is_within, resolve
-from elasticluster._node.run.versions import (
+from elasticluster._node.files.tree import Entry, is_within, resolve
+from elasticluster._node.files.versions import (
     has_outputs,
     hash_lines,
     identify,

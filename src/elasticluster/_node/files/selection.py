@@ -11,8 +11,8 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from elasticluster._node.run.spelling import compose
-from elasticluster._node.run.tree import Entry, Found, has_vanished, is_special, is_within, resolve, walk
+from elasticluster._node.files.spelling import compose
+from elasticluster._node.files.tree import Entry, Found, has_vanished, is_special, is_within, resolve, walk
 
 
 class Rule(NamedTuple):

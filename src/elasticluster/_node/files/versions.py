@@ -9,7 +9,7 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
-from elasticluster._node.run.tree import hash_files
+from elasticluster._node.files.tree import hash_files
 
 NOTEBOOK = ".ipynb"
 

@@ -28,11 +28,11 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
-from elasticluster._node.run.received import Receipts
-from elasticluster._node.run.selection import Rule, Selection
-from elasticluster._node.run.sources import list_sources
-from elasticluster._node.run.spelling import Expander, SpellingError
-from elasticluster._node.run.tree import (
+from elasticluster._node.files.received import Receipts
+from elasticluster._node.files.selection import Rule, Selection
+from elasticluster._node.files.sources import list_sources
+from elasticluster._node.files.spelling import Expander, SpellingError
+from elasticluster._node.files.tree import (
     Entry,
     SkippedError,
     hash_files,
