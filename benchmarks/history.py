@@ -11,7 +11,7 @@ from pathlib import Path
 
 import measurement
 
-from elasticluster.cluster._usage.jobs import SavedJobs, store_jobs
+from elasticluster.cluster._history.jobs import SavedJobs, store_jobs
 from elasticluster.engine.interfaces.jobs import Job, JobReport
 from elasticluster.model import ClusterRecord, ComponentRef
 from elasticluster.naming import new_uuid

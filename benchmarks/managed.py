@@ -14,7 +14,7 @@ import time
 from measurement import context, new_user, verdict, write
 from tests.support.e2e.managed import NAME, ManagedCluster, managed_cluster
 
-from elasticluster.cluster._managed import layout
+from elasticluster.cluster._frontend import layout
 from elasticluster.engine.managed.placement import SERVICE_MEMORY_MB
 
 CGROUP = f"/sys/fs/cgroup/system.slice/{layout.UNIT}"

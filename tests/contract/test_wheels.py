@@ -19,7 +19,7 @@ from packaging import tags
 from packaging.markers import Marker
 from packaging.utils import parse_wheel_filename
 
-from elasticluster.cluster._managed.bundle import LOCKS
+from elasticluster.cluster._frontend.bundle import LOCKS
 
 pytestmark = pytest.mark.integration
 

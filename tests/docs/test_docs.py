@@ -29,7 +29,7 @@ INTERNAL = {
     "_api",
     "_compat",
     "_node",
-    "_settings",
+    "_keys",
     "_util",
     "setup",
     "ssh",

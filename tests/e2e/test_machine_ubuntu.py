@@ -21,7 +21,7 @@ from tests.lifecycle.cluster import ClusterUnderTest
 from tests.support.e2e import ubuntu
 from tests.support.e2e.lifecycle_runner import KEEP
 
-from elasticluster.cluster._managed.bundle import LOCKS
+from elasticluster.cluster._frontend.bundle import LOCKS
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.requires("micromamba")]
 

@@ -6,7 +6,7 @@ import time
 import pytest
 from tests.support.e2e.managed import NAME, managed_cluster
 
-from elasticluster.cluster._managed import layout
+from elasticluster.cluster._frontend import layout
 
 pytestmark = [pytest.mark.e2e, pytest.mark.integration]
 

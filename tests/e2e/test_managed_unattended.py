@@ -13,7 +13,8 @@ from tests.support.e2e.managed import NAME, managed_cluster
 
 import elasticluster
 from elasticluster._node.autoscaler import installer
-from elasticluster.cluster._managed import layout, reserve
+from elasticluster.cluster._frontend import layout
+from elasticluster.cluster._managed import reserve
 from elasticluster.engine._accounting.spans import PRECISION
 from elasticluster.engine.managed.keys import list_boot_commands
 

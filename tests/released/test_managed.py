@@ -12,7 +12,7 @@ from tests.support.released.record import RELEASES, mark_slow
 from tests.support.released.running import HOUR
 from tests.support.released.simulated_site import START, create_site
 
-from elasticluster.cluster._managed.bundle import bundle_software
+from elasticluster.cluster._frontend.bundle import bundle_software
 from elasticluster.model import InstanceState
 
 pytestmark = pytest.mark.requires("linux", "root")

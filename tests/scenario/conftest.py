@@ -9,7 +9,7 @@ from tests.support.fakes import FakeClock, FakeCloud, FakeNetwork, FakeSetup
 from tests.support.fork_server import run_cli
 
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.operation import Context
 from elasticluster.engine.resize import ShrinkOptions, add_nodes, remove_nodes

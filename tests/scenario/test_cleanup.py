@@ -19,13 +19,14 @@ from tests.support.local_runner import locate_local_agent
 
 import elasticluster
 from elasticluster import ClusterKeptWarning
-from elasticluster.cluster import Autoscaler, _access
-from elasticluster.cluster._cleanup import Jobs, find_losses, keep
-from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.cluster import Autoscaler
+from elasticluster.cluster._access import calls
+from elasticluster.cluster._cleanup.losses import Jobs, find_losses, keep
+from elasticluster.cluster._core.handle import Handle, IfChanged, Wait
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._run import state as run_state
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower
-from elasticluster.cluster._run.remote import Remote
 from elasticluster.engine.interfaces.limits import PowerOffEffect
 from elasticluster.engine.interfaces.storage import LocalDisks
 from elasticluster.engine.wait import SystemClock
@@ -119,7 +120,7 @@ def squeeze(text):
 
 
 def fail_download(world, cluster, source):
-    world._patch.setattr(_access, "copy_files", Mock(side_effect=ClusterError("no space left")))
+    world._patch.setattr(calls, "copy_files", Mock(side_effect=ClusterError("no space left")))
     with pytest.raises(ClusterError):
         cluster.download(source)
 
@@ -589,7 +590,7 @@ def test_worker_with_results_in_scratch_space_is_kept_if_run_is_killed_during_it
 def test_idle_limit_applies_again_if_a_job_left_nothing_in_scratch_space(world, scratch):
     scratch.clear()
     set_scheduler(world, jobs=[IN_SCRATCH])
-    world._patch.setattr("elasticluster.cluster._cleanup.resume_idle_detection", resume := Mock())
+    world._patch.setattr("elasticluster.cluster._cleanup.losses.resume_idle_detection", resume := Mock())
     assert world.run("run a job.sh --keep").code == 7
     assert (resume.call_count, get_record(world).limits.pause_when_idle) == (1, 1800)
 

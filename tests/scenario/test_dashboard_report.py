@@ -8,7 +8,8 @@ import pytest
 from tests.simulation.world import create_world
 from tests.support.e2e.custom_playbook import wait_for
 
-from elasticluster.cluster import Autoscaler, _dashboard
+from elasticluster.cluster import Autoscaler
+from elasticluster.cluster._autoscaling import dashboard
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import Warned
 from elasticluster.exceptions import ReadinessError
@@ -33,7 +34,7 @@ def autoscaler(world):
 
 def test_report_reflects_autoscaler_state_and_omits_secrets(autoscaler, monkeypatch):
     reports = []
-    monkeypatch.setattr(_dashboard, "_send", lambda planned, node, report: reports.append(report))
+    monkeypatch.setattr(dashboard, "_send", lambda planned, node, report: reports.append(report))
     secrets = [*autoscaler.cluster.record.secrets.values(), "hunter2hunter2"]
     autoscaler.cluster.history.append(LogEvent(1, "node", f"failed: {secrets[0]} password={secrets[-1]}"))
     autoscaler.cluster.history.append(LogEvent(2, "command", "private command line"))
@@ -50,9 +51,9 @@ def test_report_reflects_autoscaler_state_and_omits_secrets(autoscaler, monkeypa
 
 def test_removed_worker_is_still_reported_as_leaving(autoscaler, monkeypatch):
     reports = []
-    monkeypatch.setattr(_dashboard, "_send", lambda planned, node, report: reports.append(report))
+    monkeypatch.setattr(dashboard, "_send", lambda planned, node, report: reports.append(report))
     monkeypatch.setattr(
-        _dashboard, "_find_transitions", lambda *_: {} if reports else {"compute009": "leaving"}
+        dashboard, "_find_transitions", lambda *_: {} if reports else {"compute009": "leaving"}
     )
     with autoscaler:
         autoscaler.step()
@@ -68,7 +69,7 @@ def test_autoscaler_adds_workers_even_if_sending_the_dashboard_report_hangs_or_f
         finished.wait()
         raise OSError
 
-    monkeypatch.setattr(_dashboard, "_send", send)
+    monkeypatch.setattr(dashboard, "_send", send)
     with autoscaler:
         autoscaler.run_once()
         finished.set()
@@ -77,14 +78,14 @@ def test_autoscaler_adds_workers_even_if_sending_the_dashboard_report_hangs_or_f
 
 def test_failure_to_update_the_dashboard_is_logged_once(world, autoscaler, monkeypatch, tmp_path):
     def run_script(_prober, _target, command, _seconds):
-        if _dashboard.FILE in " ".join(command.argv):
+        if dashboard.FILE in " ".join(command.argv):
             attempts.append(subprocess.run(command.argv, capture_output=True, text=True, check=False))
             if attempts[-1].returncode:
                 raise ReadinessError("cannot create the file")
         return ""
 
     attempts, events = [], []
-    monkeypatch.setattr(_dashboard, "FILE", f"{tmp_path}/missing/report.json")
+    monkeypatch.setattr(dashboard, "FILE", f"{tmp_path}/missing/report.json")
     world._patch.setattr(ParamikoProber, "output", run_script)
     autoscaler.cluster.listener = events.append
     with autoscaler:

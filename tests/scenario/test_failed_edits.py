@@ -330,7 +330,7 @@ def test_copies_of_setup_files_are_deleted_with_the_record(lab):
 
 
 def test_copies_of_setup_files_are_limited_in_total(lab, monkeypatch):
-    monkeypatch.setattr("elasticluster.cluster._edits.files._MAX_BYTES", 250)
+    monkeypatch.setattr("elasticluster.cluster._steps.working_files._MAX_BYTES", 250)
     directory = lab.world.directory / "playbook"
     (directory / "files").mkdir(parents=True)
     (directory / "site.yml").write_text("- hosts: all\n")

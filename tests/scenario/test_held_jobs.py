@@ -7,8 +7,8 @@ import pytest
 from tests.simulation.world import create_world
 from tests.support.local_runner import locate_local_agent
 
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._run import follow
-from elasticluster.cluster._run.remote import Remote
 from elasticluster.exceptions import ReadinessError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 

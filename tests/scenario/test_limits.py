@@ -13,7 +13,7 @@ from tests.simulation.memory_cloud import MemoryProvider, MemoryService
 from tests.simulation.world import KILLED, create_world
 
 from elasticluster.cluster import Autoscaler
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import ConfigurationError, InstanceError, LimitError, ReadinessError, UsageError
 from elasticluster.model import InstanceState, Limits, Price

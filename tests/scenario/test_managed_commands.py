@@ -10,9 +10,9 @@ import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed import control
-from elasticluster.cluster._managed.report import RoundReport, locate_report
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._installation import control
+from elasticluster.cluster._installation.report import RoundReport, locate_report
 from elasticluster.cluster._managed.rounds import ManagedLoop
 from elasticluster.cluster._run.detached import report_finished_work
 from elasticluster.cluster._workflows.scale import Scale

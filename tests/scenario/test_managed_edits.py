@@ -6,7 +6,7 @@ import pytest
 from tests.simulation.frontends import Managed, ManagedProvider
 from tests.simulation.world import KILLED, create_world
 
-from elasticluster.cluster._managed import frontend
+from elasticluster.cluster._frontend import requests
 from elasticluster.exceptions import ReadinessError
 
 WITHOUT_SETUP = [
@@ -69,14 +69,14 @@ def fail_setup(world):
 
 
 def fail_installation(world):
-    send = frontend.send
+    send = requests.send
 
     def fail_to_verify(target, verb, *args):
         if verb == "verify":
             raise ReadinessError("connection lost")
         return send(target, verb, *args)
 
-    world._patch.setattr(frontend, "send", fail_to_verify)
+    world._patch.setattr(requests, "send", fail_to_verify)
 
 
 @pytest.mark.parametrize("fail", [fail_setup, fail_installation])

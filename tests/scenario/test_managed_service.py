@@ -10,8 +10,9 @@ from tests.simulation.world import create_world
 
 from elasticluster._node.autoscaler import installer
 from elasticluster.cluster import Autoscaler
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed import frontend, service
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._frontend import requests
+from elasticluster.cluster._managed import service
 from elasticluster.config import inputs
 from elasticluster.config.inputs import find_problems
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -27,15 +28,15 @@ class Managed:
         self.frontends = Frontends(world, world._patch)
         self.template = world.config["cluster/a"]
         self.template |= {"compute_nodes": 0, "compute_nodes_max": 4, "autoscaler": "managed"}
-        self.requests, self.replies, send = {}, {}, frontend.send
+        self.requests, self.replies, send = {}, {}, requests.send
 
         def record_request(target, verb, args, bundle=None):
             self.requests[verb] = args
             if isinstance(reply := self.replies.get(verb, {}), Exception):
                 raise reply
-            return frontend.decode(verb, json.dumps(send(target, verb, args, bundle) | reply), target.name)
+            return requests.decode(verb, json.dumps(send(target, verb, args, bundle) | reply), target.name)
 
-        world._patch.setattr(frontend, "send", record_request)
+        world._patch.setattr(requests, "send", record_request)
 
     @property
     def record(self):
@@ -184,12 +185,12 @@ def test_autoscaler_uses_dedicated_key_and_private_addresses(world, managed):
 
 
 def test_all_new_workers_authorize_the_autoscaler_key(world, managed):
-    requests, make = [], managed.cloud.make
-    managed.patch.setattr(managed.cloud, "make", lambda *args: requests.append(args[0]) or make(*args))
+    launches, make = [], managed.cloud.make
+    managed.patch.setattr(managed.cloud, "make", lambda *args: launches.append(args[0]) or make(*args))
     world.ok("start a")
     assert managed.run_round(1).code == 0
     world.ok("resize a --add 1:compute --yes")
-    assert [PUBLIC_KEY in request.spec.image_userdata for request in requests] == [False, True, True]
+    assert [PUBLIC_KEY in request.spec.image_userdata for request in launches] == [False, True, True]
     assert not any(node.spec.image_userdata for node in managed.record.nodes)
 
 

@@ -11,7 +11,7 @@ from tests.simulation.frontends import Managed
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
-from elasticluster.cluster._managed import control
+from elasticluster.cluster._installation import control
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import InstanceState, Price

@@ -10,7 +10,7 @@ from tests.simulation.world import create_world
 import elasticluster
 from elasticluster import ClusterKeptWarning
 from elasticluster._node.files.tree import Entry
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.exceptions import ReadinessError
 
 

@@ -8,9 +8,9 @@ from tests.simulation.world import create_world
 from tests.support.webhook import TOKEN, webhook
 
 from elasticluster.cli.command import Command
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed import layout
-from elasticluster.cluster._notifications import send_test_messages
+from elasticluster.cluster._access.notifications import send_test_messages
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._frontend import layout
 from elasticluster.conf import make_creator
 from elasticluster.model import ManagedAutoscaler
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider

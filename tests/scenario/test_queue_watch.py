@@ -7,8 +7,9 @@ import pytest
 from tests.simulation.memory_cloud import MemoryProvider
 from tests.simulation.world import create_world
 
-from elasticluster.cluster import Autoscaler, _queue_watch
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster import Autoscaler
+from elasticluster.cluster._autoscaling import queue_watch
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.ssh.runner import Runner
 
@@ -43,7 +44,7 @@ class Watched:
             return self.watches[-1]
 
         patch.setattr(MemoryProvider, "list_instances", count_listing)
-        patch.setattr(_queue_watch, "FileWatch", start_watch)
+        patch.setattr(queue_watch, "FileWatch", start_watch)
 
     @property
     def size(self):

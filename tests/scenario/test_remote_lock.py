@@ -12,7 +12,7 @@ from tests.simulation.world import create_world
 from tests.support.paths import ROOT
 
 from elasticluster._util.subprocesses import child
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._mirror import client, session
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ClusterLocked, StateError

@@ -22,11 +22,11 @@ from elasticluster._node.limits import monitor
 from elasticluster._node.run import agent
 from elasticluster.cli.app import main
 from elasticluster.cluster import Autoscaler, Run
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs.remote import DisconnectedError, Remote
 from elasticluster.cluster._run import follow
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import Follower
-from elasticluster.cluster._run.remote import DisconnectedError, Remote
 from elasticluster.cluster._run.transfer import fetch_results, upload_input
 from elasticluster.conf import open_creator
 from elasticluster.engine.events import Warned

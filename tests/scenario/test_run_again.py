@@ -7,7 +7,7 @@ from tests.simulation.world import create_world
 from tests.support.local_runner import locate_local_agent
 
 from elasticluster import Run
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.exceptions import ClusterError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 

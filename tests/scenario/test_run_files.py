@@ -11,9 +11,10 @@ from tests.support.local_runner import locate_local_agent
 
 import elasticluster
 from elasticluster._node.files import copier
-from elasticluster.cluster import ClusterKeptWarning, _access
-from elasticluster.cluster._copy import Copied
-from elasticluster.cluster._run.remote import DisconnectedError, Remote
+from elasticluster.cluster import ClusterKeptWarning
+from elasticluster.cluster._access import calls
+from elasticluster.cluster._access.copy import Copied
+from elasticluster.cluster._jobs.remote import DisconnectedError, Remote
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
@@ -83,7 +84,7 @@ def test_resumed_upload_sends_only_other_contents_and_drops_deleted_files(world)
 
     write({"in/params": "alpha=1", "in/same": "a", "in/old/x": "b"})
     intercept(world, "install", disconnect)
-    world._patch.setattr("elasticluster.cluster._run.remote._RETRY_DELAY", 0)
+    world._patch.setattr("elasticluster.cluster._jobs.remote._RETRY_DELAY", 0)
     output = world.ok("run a job.sh --upload in --results out")
     assert Path("out/seen").read_text().split() == ["./params:alpha=2", "./same:a"]
     assert "Uploading 1 file (7 " in output
@@ -124,7 +125,7 @@ def test_staged_result_with_other_contents_is_not_resumed(world):
     receive_chunks = copier.receive_chunks
     Path("job.sh").write_text("printf aa >result")
     world._patch.setattr(copier, "receive_chunks", receive_wrong_bytes)
-    world._patch.setattr("elasticluster.cluster._run.remote._RETRY_DELAY", 0)
+    world._patch.setattr("elasticluster.cluster._jobs.remote._RETRY_DELAY", 0)
     world.ok("run a job.sh --results out")
     assert Path("out/result").read_text() == "aa"
 
@@ -139,7 +140,7 @@ def test_unreadable_result_behind_a_link_keeps_the_cluster(world):
 
 def test_incomplete_download_keeps_the_cluster_of_a_with_block(world):
     world.ok("list")  # writes the configuration
-    world._patch.setattr(_access, "copy_files", Mock(return_value=Copied(is_exact=False)))
+    world._patch.setattr(calls, "copy_files", Mock(return_value=Copied(is_exact=False)))
     with pytest.warns(ClusterKeptWarning, match="download of out"), elasticluster.start("a") as cluster:
         cluster.download("out")
     assert world.records()

@@ -14,8 +14,8 @@ from tests.support.local_runner import LocalRunner, locate_local_agent
 import elasticluster
 from elasticluster import ClusterKeptWarning, Run
 from elasticluster._node import unsaved
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.engine.events import Warned
 from elasticluster.exceptions import ClusterError, ReadinessError, UsageError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider

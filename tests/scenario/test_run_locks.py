@@ -11,9 +11,10 @@ from tests.simulation.world import create_world
 from tests.support.fakes import FakeSetup
 from tests.support.local_runner import locate_local_agent
 
-from elasticluster.cluster import Run, _locks
+from elasticluster.cluster import Run
+from elasticluster.cluster._core import locks
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._mirror import link
-from elasticluster.cluster._run.remote import Remote
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.state.clients import name_autoscaler_lock
 
@@ -40,8 +41,8 @@ with contextlib.ExitStack() as stack:
 def world(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(_locks, "_TIMEOUT", 0)  # waiting becomes an error
-    monkeypatch.setattr(_locks, "BRIEF_WAIT", 0)
+    monkeypatch.setattr(locks, "_TIMEOUT", 0)  # waiting becomes an error
+    monkeypatch.setattr(locks, "BRIEF_WAIT", 0)
     monkeypatch.setattr(link, "_ROUND_TIMEOUT", 0)
     Path("job.py").write_text(SCHEDULER)
     Path("job.sh").write_text("echo 42 >result; exit 7\n")

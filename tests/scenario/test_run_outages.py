@@ -10,8 +10,9 @@ from tests.support.local_runner import locate_local_agent
 
 from elasticluster._node.limits import monitor
 from elasticluster._node.run import agent
-from elasticluster.cluster._run import follow, remote
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._jobs import remote
+from elasticluster.cluster._jobs.remote import Remote
+from elasticluster.cluster._run import follow
 from elasticluster.playbooks.nodelib import poll
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.errors import NoResponseError

@@ -16,8 +16,8 @@ import pytest
 
 from elasticluster.cli.app import main
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import CloudProviderError, QuotaError, SetupProviderError
 from elasticluster.model import InstanceState, PreparedImage, Volume

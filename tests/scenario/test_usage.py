@@ -16,9 +16,10 @@ from tests.simulation.world import create_world
 from tests.support.local_runner import locate_local_agent
 
 import elasticluster
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._run.remote import Remote
-from elasticluster.cluster._usage import collect, jobs
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._history import jobs
+from elasticluster.cluster._jobs.remote import Remote
+from elasticluster.cluster._usage import collect
 from elasticluster.exceptions import CloudProviderError, ClusterNotFound, ReadinessError
 from elasticluster.model import InstanceState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider

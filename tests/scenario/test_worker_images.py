@@ -13,7 +13,7 @@ from tests.simulation.site import RUNNING, STOPPED, Site, SiteProvider
 from tests.simulation.world import KILLED, create_world
 from tests.support.fakes import FakeClock
 
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._managed import service
 from elasticluster.exceptions import CredentialsError, QuotaError
 from elasticluster.model import Failure, Layer, SetupResult

@@ -8,7 +8,7 @@ from tests.simulation.world import print_event
 
 import elasticluster
 from elasticluster._node.files.tree import Entry
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 
 TURNS = ["fail_in_block"] * 2
 ERRORS = [AttributeError, KeyboardInterrupt, SystemExit]

@@ -10,10 +10,12 @@ from tests.support.fakes import FakeIdentities
 from tests.support.local_runner import LocalRunner
 
 from elasticluster.cluster import Autoscaler
-from elasticluster.cluster._managed import control, frontend, install, maintenance, service
-from elasticluster.cluster._managed.bundle import Bundle
-from elasticluster.cluster._managed.report import RoundReport
-from elasticluster.cluster._managed.settings import ServiceSettings
+from elasticluster.cluster._frontend import maintenance, requests
+from elasticluster.cluster._frontend.bundle import Bundle
+from elasticluster.cluster._installation import control, install
+from elasticluster.cluster._installation.report import RoundReport
+from elasticluster.cluster._installation.settings import ServiceSettings
+from elasticluster.cluster._managed import service
 from elasticluster.cluster._mirror import link, session
 from elasticluster.config import inputs
 from elasticluster.exceptions import ReadinessError
@@ -52,7 +54,7 @@ class Frontends:
         world.config["cloud/test"]["provider"] = f"{__name__}:ManagedProvider"
         patch.setattr(session, "open_channel", self._open_channel)
         patch.setattr(link, "BRIEF_WAIT", 0)
-        patch.setattr(frontend, "send", self._run_installer)
+        patch.setattr(requests, "send", self._run_installer)
         for module in (install, maintenance):
             patch.setattr(module, "bundle_software", lambda _cloud: Bundle({}))
         patch.setattr(control.FrontendService, "read_report", lambda _service: RoundReport.initial())
@@ -106,7 +108,7 @@ class Frontends:
         return machine.id
 
     def _run_installer(self, target, verb, args, _bundle=None):
-        return frontend.decode(verb, self.install(target, verb, args), target.name)
+        return requests.decode(verb, self.install(target, verb, args), target.name)
 
     def install(self, target, verb, args):
         self._world.count_side_effect()

@@ -14,7 +14,7 @@ from unittest import mock
 from tests.simulation.data import HOME, JOB, SCRATCH, TEMPORARY, UPLOAD
 
 from elasticluster._node.run import agent
-from elasticluster.cluster._run.remote import DisconnectedError, Remote
+from elasticluster.cluster._jobs.remote import DisconnectedError, Remote
 from elasticluster.exceptions import ClusterError
 from elasticluster.ssh.probe import ParamikoProber
 

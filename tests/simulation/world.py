@@ -20,7 +20,7 @@ from tests.simulation.nodes import Nodes
 from tests.support.providers.clouds_under_test import CLOUDS
 
 from elasticluster.cli.app import main
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import message
 from elasticluster.engine.wait import SystemClock, wait_until

@@ -12,7 +12,7 @@ import pytest
 from elasticluster import Cluster, JsonRepository
 from elasticluster._node.files import copier
 from elasticluster._util.remote import build_script_argv
-from elasticluster.cluster._copy import copy_files
+from elasticluster.cluster._access.copy import copy_files
 from elasticluster.model import NodeState
 from elasticluster.ssh import copy
 from elasticluster.ssh.hostkeys import write_known_hosts

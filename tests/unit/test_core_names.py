@@ -37,6 +37,7 @@ EXCEPTIONS = {
     "cli/init.py": "adapts a bundled template by default",
     "cli/gc3pie*.py": "writes the configuration of GC3Pie, which supports a fixed set of schedulers",
     "cluster/_run/*": "explains which job files `run` accepts",
+    "cluster/_jobs/remote.py": "explains which job files `run` accepts",
     "_node/autoscaler/installer.py": "blocks the metadata addresses of all clouds",
     "_node/run/*": "recognizes job scripts that were written for any scheduler",
     "_node/hosts/facts.py": "detects schedulers that somebody else installed, with or without a role",

@@ -149,7 +149,7 @@ def test_docker_startup_failure_aborts_the_demo_but_not_a_test_run(tmp_path: Pat
 
 @pytest.mark.parametrize(("program", "kept"), [("sleep", True), ("containerd", False)])
 def test_pid_file_of_a_killed_engine_is_removed_if_another_program_has_the_pid(
-    tmp_path: Path, program: str, kept: bool
+    tmp_path: Path, program: str, *, kept: bool
 ) -> None:
     pid_file = tmp_path / "engine.pid"
     with subprocess.Popen(["sleep", "60"]) as process:

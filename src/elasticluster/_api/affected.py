@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine, format_set_options, format_start
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._edits.waiting import get_overrides
-from elasticluster.cluster._handle import Handle
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Scope, plan_edits
 from elasticluster.conf._creator import Creator

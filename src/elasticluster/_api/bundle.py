@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from elasticluster._util.files import write_private
 from elasticluster._util.zip_path import resolve_zip_path
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._history.recorder import RECORD, SETUP_LOG, Recorder
 from elasticluster.cluster._history.sanitize import encode_text, mask, mask_values
 from elasticluster.engine.evidence import MAX_NODES, collect_evidence

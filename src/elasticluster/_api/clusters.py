@@ -16,11 +16,11 @@ from elasticluster._keys.masking import redact_value
 from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._access import StrPath
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._progress import Progress, is_interactive, log_event
+from elasticluster.cluster._access.calls import StrPath
+from elasticluster.cluster._cleanup.with_block import suggest_next_steps
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._core.progress import Progress, is_interactive, log_event
 from elasticluster.cluster._usage.report import Usage
-from elasticluster.cluster._with import suggest_next_steps
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from elasticluster._util.pool import run_all
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._usage.report import Usage, read_usage, summarize_stopped, summarize_stored
 from elasticluster.exceptions import ElastiClusterError, StateError
 from elasticluster.state.checks import load_readable

@@ -76,8 +76,8 @@ class Autoscale(Command):
         return 0
 
     def _use_managed(self, cluster: Cluster) -> None:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._managed import control
+        from elasticluster.cluster._core.handle import Handle
+        from elasticluster.cluster._installation import control
 
         self._managed, handle = True, Handle.of(cluster)
         if self.params.once:
@@ -222,8 +222,8 @@ def read_scaling(cluster: Cluster, status: Status | None = None) -> ScalingStatu
 
 def print_autoscaler(command: Command, cluster: Cluster) -> None:
     """Print whether an elastic cluster has a running autoscaler. Called after `start`."""
-    from elasticluster.cluster._handle import Handle
-    from elasticluster.cluster._managed.control import read_service_status
+    from elasticluster.cluster._core.handle import Handle
+    from elasticluster.cluster._installation.control import read_service_status
 
     record = cluster.record
     if not (record.elastic and command.stored(cluster.name)):

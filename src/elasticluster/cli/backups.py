@@ -16,8 +16,8 @@ class _BackupCommand(Command):
     records = needs_current_record = False
 
     def connect(self) -> Cluster:
-        from elasticluster.cluster._backups import find_server
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._access.backups import find_server
+        from elasticluster.cluster._core.handle import Handle
 
         cluster = self.load(self.params.cluster)
         self.entrance(cluster, find_server(Handle.of(cluster)))
@@ -36,13 +36,13 @@ class BackUp(_BackupCommand):
         )
 
     def execute(self) -> int:
-        from elasticluster.cluster._backups import (
+        from elasticluster.cluster._access.backups import (
             describe_origin,
             find_failure,
             flag_incomplete,
             format_time,
         )
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
 
         cluster = self.connect()
         handle = Handle.of(cluster)
@@ -105,7 +105,7 @@ class Restore(_BackupCommand):
         )
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
 
         params, cluster = self.params, self.connect()
         prefix = f"{params.cluster}:"  # as in `cp`
@@ -123,7 +123,7 @@ class Restore(_BackupCommand):
         return 0
 
     def _describe(self, result: RestoreResult) -> Iterator[str]:
-        from elasticluster.cluster._backups import suggest_other_backup
+        from elasticluster.cluster._access.backups import suggest_other_backup
 
         files = f"{result.restored} file{'' if result.restored == 1 else 's'}"
         yield f"Restored {files} from backup {result.backup}."
@@ -161,7 +161,7 @@ def _print_backup(status: BackupStatus) -> None:
 
 
 def describe_last_backup(status: BackupStatus) -> str:
-    from elasticluster.cluster._backups import format_time
+    from elasticluster.cluster._access.backups import format_time
 
     if status.unknown:
         return f"unknown ({status.unknown})"

@@ -92,7 +92,7 @@ class AbstractCommand(ABC):
 
         If the record is on the cluster's frontend, the local mirror is updated first.
         """
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
 
         cluster = self.creator.load_cluster(name)
@@ -110,7 +110,7 @@ class AbstractCommand(ABC):
         Addresses are refreshed from the cloud only if the stored address does not respond with the pinned
         host key.
         """
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.model import NodeState
         from elasticluster.ssh.runner import Runner
 
@@ -269,7 +269,7 @@ class Command(AbstractCommand):
             record = self.stored(params.get("cluster_name") or params["cluster"])
             if record and (record.elastic or record.stored_on):
                 from elasticluster.cli.progress import print_event
-                from elasticluster.cluster._handle import Handle, Wait
+                from elasticluster.cluster._core.handle import Handle, Wait
 
                 handle = Handle.of(self.creator.load_cluster(record.name))
                 handle.listener = partial(print_event, 0)

@@ -48,9 +48,9 @@ class CopyFiles(Command):
     def execute(self) -> int:
         from elasticluster._node.files.copier import RenameError
         from elasticluster.cli.progress import print_event
-        from elasticluster.cluster._copy import copy_files
-        from elasticluster.cluster._guest_copy import download_from_guests, upload_to_guests
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._access.copy import copy_files
+        from elasticluster.cluster._access.guest_copy import download_from_guests, upload_to_guests
+        from elasticluster.cluster._core.handle import Handle
 
         if self.params.output == "-":
             raise UsageError("`cp` cannot write to standard output.", hint="For a file of that name, use ./-")

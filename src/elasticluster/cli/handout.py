@@ -10,7 +10,7 @@ from elasticluster.cli.command import Command, say
 from elasticluster.cli.spreadsheet import format_text
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._handout import Handout
+    from elasticluster.cluster._access.handout import Handout
 
 
 class _HandoutCommand(Command):
@@ -22,8 +22,8 @@ class _HandoutCommand(Command):
         parser.add_argument("--csv", action="store_true", help="Print CSV, for a spreadsheet or mail merge.")
 
     def print_handout(self, *, reset: bool) -> None:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._handout import fetch_handout, find_hub
+        from elasticluster.cluster._access.handout import fetch_handout, find_hub
+        from elasticluster.cluster._core.handle import Handle
 
         cluster = self.load(self.params.cluster)
         handle = Handle.of(cluster)

@@ -9,7 +9,7 @@ from elasticluster.cli.command import say
 
 if TYPE_CHECKING:
     from elasticluster.cli.command import Command
-    from elasticluster.cluster._workflows.hosts import HostChanges
+    from elasticluster.cluster._steps.hosts import HostChanges
     from elasticluster.engine.interfaces.hosts import HostPlan
     from elasticluster.model import ClusterRecord
 
@@ -31,7 +31,7 @@ def confirm_host_changes(command: Command, changes: HostChanges) -> None:
 
 
 def format_host_changes(hosts: Sequence[HostPlan]) -> list[str]:
-    from elasticluster.cluster._workflows.hosts import describe_claims
+    from elasticluster.cluster._steps.hosts import describe_claims
 
     return describe_claims(hosts)
 

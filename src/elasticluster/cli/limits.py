@@ -12,7 +12,7 @@ from elasticluster.cli.command import Command, say
 from elasticluster.model import ClusterRecord
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._costs import Forecast
+    from elasticluster.cluster._usage.costs import Forecast
     from elasticluster.engine._accounting.totals import Cost
 
 PAUSE_REASONS = {
@@ -58,7 +58,7 @@ class Extend(Command):
 
 def format_forecast(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
     """Return output lines that describe a cluster's hourly cost and spending limits."""
-    from elasticluster.cluster._costs import forecast_cost
+    from elasticluster.cluster._usage.costs import forecast_cost
 
     forecast = forecast_cost(cluster, time.time())
     return [*(_format_rates(cluster, forecast) if forecast else ()), *format_limits(cluster, idle=idle)]
@@ -66,7 +66,7 @@ def format_forecast(cluster: ClusterRecord, *, idle: bool = True) -> list[str]:
 
 def format_monthly_cost(cluster: ClusterRecord) -> str:
     """Return a sentence about the cost of leaving a cluster on, or an empty string if that is unknown."""
-    from elasticluster.cluster._costs import forecast_cost
+    from elasticluster.cluster._usage.costs import forecast_cost
 
     forecast = forecast_cost(cluster, time.time())
     if not (forecast and forecast.cost.hourly):
@@ -99,7 +99,7 @@ def _format_rates(cluster: ClusterRecord, forecast: Forecast) -> list[str]:
 
 
 def format_spent(cluster: ClusterRecord, cost: Cost | None) -> list[str]:
-    from elasticluster.cluster._costs import has_cost
+    from elasticluster.cluster._usage.costs import has_cost
 
     if not has_cost(cluster):
         return []

@@ -35,8 +35,8 @@ class ListNodes(Command):
         parser.add_argument("--json", "--pretty-json", action="store_true", help="Print JSON.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._status import read_nodes
+        from elasticluster.cluster._core.handle import Handle
+        from elasticluster.cluster._workflows.status import read_nodes
 
         cluster = self.load(self.params.cluster)
         if self.params.update:

@@ -18,8 +18,8 @@ class Notify(Command):
         parser.add_argument("cluster", help="Name of the cluster.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._notifications import find_test_sender, send_test_messages
+        from elasticluster.cluster._access.notifications import find_test_sender, send_test_messages
+        from elasticluster.cluster._core.handle import Handle
 
         cluster = self.load(self.params.cluster)
         handle = Handle.of(cluster)

@@ -10,7 +10,7 @@ from elasticluster._api.overview import Row
 from elasticluster._util.money import format_amount
 from elasticluster.cli.data import identity_data
 from elasticluster.cli.render import format_age, format_short_duration, format_table
-from elasticluster.cluster._costs import has_cost
+from elasticluster.cluster._usage.costs import has_cost
 from elasticluster.naming import printable
 
 

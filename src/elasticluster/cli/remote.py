@@ -49,7 +49,7 @@ class _RemoteCommand(Command):
     def execute(self) -> int:
         """Replace this process with ``ssh`` or ``sftp``."""
         from elasticluster._util.openssh import ENVIRONMENT
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.ssh.client import sftp_command, ssh_command
 
         self.needs_current_record = bool(self.params.node)  # the autoscaler never changes the login node

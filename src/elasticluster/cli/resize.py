@@ -47,7 +47,7 @@ class _RemovalCommand(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def _create_workflow(self, cluster: Cluster, **nodes: Any) -> resize.Resize:
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows import resize
 
         params = self.params

@@ -48,8 +48,8 @@ class Resume(Command):
         add_yes_option(parser, "flavors")
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
-        from elasticluster.cluster._holds import review_held_jobs
+        from elasticluster.cluster._core.handle import Handle
+        from elasticluster.cluster._jobs.holds import review_held_jobs
         from elasticluster.cluster._workflows import bring_up
 
         cluster = self.load(self.params.cluster)

@@ -172,7 +172,7 @@ class RunJob(Command):
 
     def _attach(self, name: str) -> Run:
         from elasticluster.cluster import Run
-        from elasticluster.cluster._run.record import find_run
+        from elasticluster.cluster._jobs.runs import find_run
 
         params = self.params
         if params.template or params.upload or params.exclude or params.rest:
@@ -184,7 +184,7 @@ class RunJob(Command):
 
     def _rerun(self, name: str) -> Run:
         from elasticluster.cluster import Run
-        from elasticluster.cluster._run.record import find_run
+        from elasticluster.cluster._jobs.runs import find_run
 
         params = self.params
         if params.template or params.upload or params.nodes is not None:
@@ -284,7 +284,7 @@ class RunJob(Command):
 
 
 def print_unfinished_runs(command: Command, cluster: ClusterRecord) -> None:
-    from elasticluster.cluster._run.record import read_runs
+    from elasticluster.cluster._jobs.runs import read_runs
 
     with contextlib.suppress(ElastiClusterError):  # a damaged entry must not prevent `stop`
         for run in read_runs(command.creator.create_repository().store, cluster):

@@ -101,7 +101,7 @@ class PrintSshConfig(Command):
         return hosts
 
     def _build_hosts(self, cluster: Cluster) -> list[_Host]:
-        from elasticluster.cluster._ssh_hosts import list_ssh_targets
+        from elasticluster.cluster._access.ssh_hosts import list_ssh_targets
 
         known_hosts = str(Path(cluster.known_hosts_file).absolute())
         frontend = frontend_name(cluster)

@@ -81,7 +81,7 @@ class Start(Command):
         mode.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._holds import review_held_jobs
+        from elasticluster.cluster._jobs.holds import review_held_jobs
         from elasticluster.cluster._workflows import start
 
         params = self.params
@@ -142,7 +142,7 @@ class SetupCluster(Command):
         add_yes_option(parser)
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows.bring_up import Setup
 
         workflow = Setup(Handle.of(self.load(self.params.cluster)), build_options(self.params))

@@ -208,7 +208,7 @@ def format_status(status: Status) -> str:
 
 
 def _list_notes(status: Status) -> Iterator[str]:
-    from elasticluster.cluster._holds import format_held_jobs
+    from elasticluster.cluster._jobs.holds import format_held_jobs
 
     yield from _explain_waiting_edit(status)
     yield from (note for system in status.systems for note in system.notes)

@@ -59,7 +59,7 @@ class Stop(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)
@@ -129,7 +129,7 @@ class Pause(Command):
         parser.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows import stop
 
         params, cluster = self.params, self.load(self.params.cluster)

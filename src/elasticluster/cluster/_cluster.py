@@ -17,9 +17,13 @@ from typing import Any, Literal, Self, overload
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
 from elasticluster._keys.masking import drop_secrets
-from elasticluster.cluster import _access, _backups, _notifications, _steps, _with
-from elasticluster.cluster._access import JobResult, StrPath
-from elasticluster.cluster._arguments import (
+from elasticluster.cluster._access import backups, calls, notifications
+from elasticluster.cluster._access.backups import Backup, RestoreResult
+from elasticluster.cluster._access.calls import JobResult, StrPath
+from elasticluster.cluster._access.guest_copy import GuestCopy
+from elasticluster.cluster._access.handout import Handout, fetch_handout
+from elasticluster.cluster._cleanup import with_block
+from elasticluster.cluster._core.arguments import (
     DEFAULT_KEY_NAME,
     DEFAULT_KEYS,
     build_spec,
@@ -28,16 +32,14 @@ from elasticluster.cluster._arguments import (
     parse_timeout,
     resolve_key_paths,
 )
-from elasticluster.cluster._backups import Backup, RestoreResult
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._guest_copy import GuestCopy
-from elasticluster.cluster._handle import DEFAULT_INTERVAL, Handle, Wait
-from elasticluster.cluster._handout import Handout, fetch_handout
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import DEFAULT_INTERVAL, Handle, Wait
+from elasticluster.cluster._core.node import Node
+from elasticluster.cluster._core.providers import Providers, describe_provider
 from elasticluster.cluster._history.losses import log_status_losses
-from elasticluster.cluster._holds import announce_held_jobs
-from elasticluster.cluster._node import Node
-from elasticluster.cluster._providers import Providers, describe_provider
+from elasticluster.cluster._jobs.holds import announce_held_jobs
 from elasticluster.cluster._repository import Repository
+from elasticluster.cluster._steps import steps
 from elasticluster.cluster._usage.report import Usage, read_usage
 from elasticluster.cluster._workflows.base import build_not_ready_error
 from elasticluster.cluster._workflows.bring_up import Resume
@@ -512,7 +514,7 @@ class Cluster(DictAccessMixin):
         """
         check_kind(kind)
         spec = build_spec(kind, image_id, image_user, flavor, security_group, image_userdata, extra)
-        _steps.add_nodes(self._handle, spec, [name] if name else _steps.choose_names(self._handle, kind, 1))
+        steps.add_nodes(self._handle, spec, [name] if name else steps.choose_names(self._handle, kind, 1))
         return self.nodes[kind][-1]
 
     def add_nodes(
@@ -538,8 +540,8 @@ class Cluster(DictAccessMixin):
         """
         if count < 0:
             raise ValueError(f"expected 0 or more nodes to add, not {count}")
-        names = _steps.choose_names(self._handle, spec.kind, count)
-        _steps.add_nodes(self._handle, spec, names)
+        names = steps.choose_names(self._handle, spec.kind, count)
+        steps.add_nodes(self._handle, spec, names)
         if min_count is not None:
             self._handle.amend(min_nodes={**self._handle.settings.min_nodes, spec.kind: min_count})
         return names
@@ -710,7 +712,7 @@ class Cluster(DictAccessMixin):
             UsageError: the duration is invalid, or the cluster has no lifetime.
             LimitError: the cluster is paused or its coordinator is unreachable; nothing was changed.
         """
-        return _steps.extend(self._handle, parse_lifetime(duration))
+        return steps.extend(self._handle, parse_lifetime(duration))
 
     def send_test_notification(self) -> str:
         """Send a test message to the cluster's ``notify_url`` from each place that sends notifications.
@@ -723,7 +725,7 @@ class Cluster(DictAccessMixin):
             ReadinessError: that node is paused or unreachable.
             ClusterError: a sender cannot reach the receiver, or the receiver rejected its message.
         """
-        return _notifications.send_test_messages(self._handle)[0]
+        return notifications.send_test_messages(self._handle)[0]
 
     def back_up(self) -> BackupStatus:
         """Back up ``/home`` and the volumes now, and wait for that.
@@ -733,11 +735,11 @@ class Cluster(DictAccessMixin):
             ReadinessError: the node that serves ``/home`` is paused or unreachable.
             ClusterError: the backup has failed, or lacks some files.
         """
-        return _backups.back_up(self._handle)
+        return backups.back_up(self._handle)
 
     def list_backups(self) -> list[Backup]:
         """Return the backups at the cluster's ``backup`` location, of any cluster. The oldest comes first."""
-        return _backups.list_backups(self._handle)
+        return backups.list_backups(self._handle)
 
     def restore(
         self, *paths: StrPath, backup: str | None = None, to: StrPath | None = None, overwrite: bool = False
@@ -754,7 +756,7 @@ class Cluster(DictAccessMixin):
             UsageError: the ID is unknown, or is needed because several clusters have made backups there.
             ClusterError: the backup lacks a path, or the restore has failed.
         """
-        return _backups.restore(self._handle, paths, backup=backup, to=to, overwrite=overwrite)
+        return backups.restore(self._handle, paths, backup=backup, to=to, overwrite=overwrite)
 
     def stop(self, force: bool = False, wait: bool = False, *, backup: bool | None = None) -> None:  # noqa: FBT001, FBT002 - documented
         """Destroy all instances and shared resources, and delete the cluster's record.
@@ -771,7 +773,7 @@ class Cluster(DictAccessMixin):
                 backup. The cluster is left paused.
             ClusterError: some resources may remain. The record is kept unless `force` is set.
         """
-        _steps.stop_cluster(self._handle, force=force, wait=wait, backup=backup)
+        steps.stop_cluster(self._handle, force=force, wait=wait, backup=backup)
 
     def __enter__(self) -> Self:
         """Destroy the cluster at the end of the block, if this object created it.
@@ -779,12 +781,12 @@ class Cluster(DictAccessMixin):
         It is paused instead, with a :class:`ClusterKeptWarning`, if it has unfinished jobs, if a download
         failed, or if the block ends in an error and leaves new files in ``/home``.
         """
-        _with.enter(self._handle)
+        with_block.enter(self._handle)
         return self
 
     def __exit__(self, _type: object, error: BaseException | None, _traceback: object) -> None:
-        if warning := _with.leave(self._handle, error):
-            warnings.warn(warning, _with.ClusterKeptWarning, stacklevel=2)
+        if warning := with_block.leave(self._handle, error):
+            warnings.warn(warning, with_block.ClusterKeptWarning, stacklevel=2)
 
     # Commands, files and jobs
 
@@ -852,10 +854,10 @@ class Cluster(DictAccessMixin):
             OSError: `cwd` cannot be entered.
             ReadinessError: the node is paused or unreachable, so the command has not started.
         """
-        request = _access.build_request(
+        request = calls.build_request(
             command, input, timeout, cwd, text=text, errors=errors, capture_output=capture_output
         )
-        return _access.run_command(self._handle, request, check=check, node=node)
+        return calls.run_command(self._handle, request, check=check, node=node)
 
     def upload(
         self,
@@ -880,7 +882,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: the copy failed. Repeating it resumes it.
         """
-        _access.upload(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
+        calls.upload(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
 
     def download(
         self,
@@ -896,7 +898,7 @@ class Cluster(DictAccessMixin):
         After a failure, or a warning that the copy may be incomplete, the end of a ``with`` block does not
         destroy the cluster, unless the same source has been downloaded since.
         """
-        _access.download(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
+        calls.download(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
 
     def upload_to_guests(
         self,
@@ -910,7 +912,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: there are no guests, or the copy failed for some. The others got their files.
         """
-        return _access.hand_out(self._handle, source, destination, exclude)
+        return calls.hand_out(self._handle, source, destination, exclude)
 
     def download_from_guests(
         self,
@@ -924,7 +926,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: no guest has such files, or the copy failed for some guests.
         """
-        return _access.collect(self._handle, source, destination, exclude)
+        return calls.collect(self._handle, source, destination, exclude)
 
     def run(
         self,
@@ -957,7 +959,7 @@ class Cluster(DictAccessMixin):
             ElastiClusterError: the job could not be uploaded or followed, or its results not fetched.
         """
         files = {"upload": upload, "exclude": exclude, "results": results, "fetch": fetch}
-        return _access.run_job(
+        return calls.run_job(
             self._handle, script, args, allow_failed_jobs=allow_failed_jobs, keep=keep, **files
         )
 
@@ -973,39 +975,39 @@ class Cluster(DictAccessMixin):
 
     def bring_up(self, options: StartOptions) -> Report:
         """Start the nodes, configure them if `options` requests it, and report each node's outcome."""
-        return _steps.bring_up(self._handle, options)
+        return steps.bring_up(self._handle, options)
 
     def configure(self, options: StartOptions) -> Report:
         """Configure and verify the nodes, and report each node's outcome."""
-        return _steps.configure(self._handle, options)
+        return steps.configure(self._handle, options)
 
     def grow(self, names: Collection[str], options: StartOptions) -> Report:
         """Start newly added nodes and join them to the running cluster."""
-        return _steps.grow(self._handle, names, options)
+        return steps.grow(self._handle, names, options)
 
     def shrink(self, names: Collection[str], options: ShrinkOptions | None = None) -> None:
         """Remove nodes from the cluster's services, then delete their instances and records."""
-        _steps.shrink(self._handle, names, options or ShrinkOptions())
+        steps.shrink(self._handle, names, options or ShrinkOptions())
 
     def launch(self, names: Collection[str]) -> None:
         """Create instances for the named nodes without waiting for them to boot."""
-        _steps.launch(self._handle, names)
+        steps.launch(self._handle, names)
 
     def destroy(self, names: Collection[str], *, wait: bool = False) -> None:
         """Destroy the named nodes' instances without removing the nodes from the cluster."""
-        _steps.destroy(self._handle, names, wait=wait)
+        steps.destroy(self._handle, names, wait=wait)
 
     def pause_nodes(self, names: Collection[str], *, backup: bool = True) -> None:
         """Stop the named nodes' instances, keeping their disks. `backup` is as for :meth:`pause`."""
-        _steps.pause_nodes(self._handle, names, backup=backup)
+        steps.pause_nodes(self._handle, names, backup=backup)
 
     def update(self) -> None:
         """Refresh all node addresses with a single cloud query."""
-        _steps.update_addresses(self._handle)
+        steps.update_addresses(self._handle)
 
     def bake(self, specs: Mapping[str, NodeSpec], *, force: bool = False) -> tuple[Baked, ...]:
         """Build node images with the template's software preinstalled."""
-        return _steps.bake(self._handle, specs, force=force)
+        return steps.bake(self._handle, specs, force=force)
 
     # Queries and previews
 
@@ -1014,7 +1016,7 @@ class Cluster(DictAccessMixin):
 
         This is read-only and does not lock the cluster.
         """
-        from elasticluster.cluster._status import check_cluster
+        from elasticluster.cluster._workflows.status import check_cluster
 
         status = check_cluster(self._handle)
         log_status_losses(self._handle, status)

@@ -205,7 +205,7 @@ class Creator:
                 secret or a key that has no effect.
         """
         from elasticluster.cluster import Cluster
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.config import clouds
 
         values = self.check_overrides(template, overrides) if overrides else {}
@@ -275,7 +275,7 @@ class Creator:
             ClusterNotFound: there is no such cluster. The hint lists the existing ones.
             StateError: the stored record is unreadable.
         """
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows.edits import draft_from_template
         from elasticluster.config import clouds
 
@@ -316,7 +316,7 @@ class Creator:
         Raises:
             ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
         """
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
         from elasticluster.cluster._workflows.edits import Scope, plan_edits
 
         handle = Handle.of(cluster)

@@ -21,7 +21,7 @@ def sync_history(creator: Creator, history: History, warn: Callable[[str], None]
     try:
         if history.stopped or not creator.create_repository().store.load(history.name).stored_on:
             return None
-        from elasticluster.cluster._handle import Handle
+        from elasticluster.cluster._core.handle import Handle
 
         handle = Handle.of(creator.load_cluster(history.name))
         if stale := handle.sync():

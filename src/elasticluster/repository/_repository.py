@@ -25,7 +25,7 @@ from elasticluster.state.store import Conversion, DiskStore
 
 if TYPE_CHECKING:
     from elasticluster.cluster import Cluster
-    from elasticluster.cluster._handle import Handle
+    from elasticluster.cluster._core.handle import Handle
     from elasticluster.engine.ports import ClusterStore
     from elasticluster.state.history import Histories
 
@@ -372,6 +372,6 @@ def _build_cluster(record: ClusterRecord, repository: AbstractClusterRepository)
 
 
 def _get_handle(cluster: Cluster) -> Handle:
-    from elasticluster.cluster._handle import Handle
+    from elasticluster.cluster._core.handle import Handle
 
     return Handle.of(cluster)

@@ -20,7 +20,7 @@ from tests.support.ports import free_port
 from tests.support.processes import read_state
 
 from elasticluster import Cluster
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.exceptions import ClusterError, ClusterNotFound, NodeNotFound, ReadinessError, UsageError
 from elasticluster.playbooks.nodelib import poll
 

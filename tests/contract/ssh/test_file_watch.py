@@ -6,7 +6,7 @@ import pytest
 from tests.support.e2e.custom_playbook import wait_for
 
 from elasticluster._node.limits import monitor
-from elasticluster.cluster._queue_watch import FileWatch
+from elasticluster.cluster._autoscaling.queue_watch import FileWatch
 from elasticluster.engine.interfaces.demand import QueueFiles
 
 pytestmark = pytest.mark.requires("root")
@@ -42,7 +42,7 @@ def test_watcher_detects_a_file_change(start_watch, tmp_path):
 def test_watcher_process_is_ignored_by_idle_detection_and_exits_on_disconnect(
     start_watch, tmp_path, monkeypatch
 ):
-    monkeypatch.setattr("elasticluster.cluster._queue_watch._LEASE", 300)
+    monkeypatch.setattr("elasticluster.cluster._autoscaling.queue_watch._LEASE", 300)
     watch = start_watch()
     watchers = wait_for(lambda: find_watchers(tmp_path))
     assert monitor.is_query(watchers[0], monitor.list_processes())

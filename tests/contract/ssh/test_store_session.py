@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from elasticluster.cluster._managed import layout
+from elasticluster.cluster._frontend import layout
 from elasticluster.cluster._mirror.session import DisconnectedError, RefusedError, Session
 from elasticluster.model import ClusterRecord, ComponentRef
 from elasticluster.state import codec

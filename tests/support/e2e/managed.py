@@ -20,8 +20,8 @@ from tests.clouds.template import ON_MACHINES
 from tests.support.e2e.python_index import PYTHON, locked_index
 from tests.support.fork_server import run_cli
 
-from elasticluster.cluster._managed import layout
-from elasticluster.cluster._managed.bundle import LOCKS
+from elasticluster.cluster._frontend import layout
+from elasticluster.cluster._frontend.bundle import LOCKS
 from elasticluster.model import ClusterRecord
 from elasticluster.providers.bundled import EXTRAS
 from elasticluster.state.store import DiskStore

@@ -21,9 +21,10 @@ from tests.simulation.memory_cloud import MemoryProvider
 from tests.support.paths import ROOT
 from tests.support.released.simulated_site import Site
 
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed import bundle, rounds, service
-from elasticluster.cluster._managed.settings import ServiceSettings
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._frontend import bundle
+from elasticluster.cluster._installation.settings import ServiceSettings
+from elasticluster.cluster._managed import rounds, service
 from elasticluster.cluster._usage.collect import save_usage
 from elasticluster.model import InstanceState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider

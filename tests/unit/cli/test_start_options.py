@@ -11,7 +11,7 @@ from elasticluster.cli.app import build_parser
 from elasticluster.cli.command import AbstractCommand
 from elasticluster.cli.start import EXIT_NOT_VERIFIED, build_options, print_verdict
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.configure import StartOptions
 from elasticluster.model import ClusterRecord, ComponentRef, Report, Verdict

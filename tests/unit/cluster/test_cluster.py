@@ -6,7 +6,7 @@ import pytest
 from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster, Node, NodeNamingPolicy
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.exceptions import (
     CloudProviderError,
     ClusterConflict,

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import Creator, make_creator
 from elasticluster.config.default import deploy_default
 from elasticluster.exceptions import (

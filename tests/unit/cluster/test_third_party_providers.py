@@ -6,7 +6,7 @@ import pytest
 from tests.support.snapshots import Snapshot
 
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.engine.events import ignore
 from elasticluster.engine.ports import SetupJob
 from elasticluster.exceptions import ConfigurationError, InstanceNotFoundError

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from elasticluster._node.autoscaler import installer
-from elasticluster.cluster._managed.bundle import Bundle
+from elasticluster.cluster._frontend.bundle import Bundle
 
 
 class Frontend:

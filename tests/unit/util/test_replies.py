@@ -12,10 +12,10 @@ import pytest
 from tests.support.paths import ROOT
 
 from elasticluster._util.replies import Flag, Line, ReplyError, decode_lines, decode_reply, within
-from elasticluster.cluster._managed import frontend
-from elasticluster.cluster._managed.report import RoundReport
+from elasticluster.cluster._frontend import requests
+from elasticluster.cluster._installation.report import RoundReport
+from elasticluster.cluster._jobs.replies import REPLIES
 from elasticluster.cluster._mirror import session
-from elasticluster.cluster._run.replies import REPLIES
 from elasticluster.providers.ssh.replies import Facts
 from elasticluster.setup import demand, status, usage
 
@@ -145,7 +145,7 @@ SAMPLES = {
         },
     ),
     "installer": (
-        frontend._REPLIES["prepare"],
+        requests._REPLIES["prepare"],
         {"public_key": "k", "has_software": True, "has_inputs": False},
     ),
     "lock": (session._REPLIES["lock"], {"holder": "process 1", "autoscaler": True}),
@@ -235,9 +235,9 @@ OTHER_PARSERS = {
         *("setup/guests.py", "setup/variables.py"),
     ),
     "our own files, which may have been copied from a frontend": (
-        *("state/", "cluster/_usage/jobs.py", "cluster/_usage/totals.py", "engine/_accounting/spans.py"),
+        *("state/", "cluster/_history/jobs.py", "cluster/_usage/totals.py", "engine/_accounting/spans.py"),
         *("engine/inspection/summary.py", "engine/progress/timeline.py", "_api/bundle.py"),
-        *("cluster/_mirror/history.py", "cluster/_block.py"),
+        *("cluster/_mirror/history.py", "cluster/_core/block.py"),
     ),
     "the local Ansible run": ("setup/events.py", "setup/launcher.py"),
     "the client's requests": (

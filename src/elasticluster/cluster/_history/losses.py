@@ -17,7 +17,7 @@ from elasticluster.model import OUT_OF_USE, ClusterRecord, Instance, InstanceSta
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._handle import Handle
+    from elasticluster.cluster._core.handle import Handle
     from elasticluster.engine.status import Status
 
 

@@ -9,7 +9,7 @@ import sys
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._managed.local import READY, LocalService
+from elasticluster.cluster._installation.local import READY, LocalService
 from elasticluster.cluster._managed.rounds import ManagedLoop, log_event
 from elasticluster.engine.events import Notice
 from elasticluster.exceptions import ElastiClusterError

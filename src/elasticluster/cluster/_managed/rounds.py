@@ -12,9 +12,9 @@ import traceback
 from collections.abc import Callable
 from dataclasses import asdict, replace
 
-from elasticluster.cluster._autoscaler import Autoscaler
+from elasticluster.cluster._autoscaling.autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._managed.report import RoundReport, locate_report
+from elasticluster.cluster._installation.report import RoundReport, locate_report
 from elasticluster.cluster._run.detached import report_finished_work
 from elasticluster.engine.events import Event, Notice, Warned, message
 from elasticluster.engine.inspection.summary import read_state

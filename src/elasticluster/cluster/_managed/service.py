@@ -19,10 +19,10 @@ from typing import cast
 
 from elasticluster._node.autoscaler import installer
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._installation.settings import ServiceSettings, digest_setup
 from elasticluster.cluster._managed import reserve
 from elasticluster.cluster._managed.rounds import ManagedLoop, log_event
-from elasticluster.cluster._managed.settings import ServiceSettings, digest_setup
 from elasticluster.cluster._workflows.scale import Scale
 from elasticluster.config.inputs import relocate
 from elasticluster.engine.events import Notice, Warned

@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
-from elasticluster.cluster._locks import lock_threads
+from elasticluster.cluster._core.locks import lock_threads
 from elasticluster.cluster._mirror import exchange
 from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
 from elasticluster.cluster._mirror.history import copy_history, mark_final, read_progress
@@ -328,7 +328,7 @@ class Mirror:
 
     def _repair(self, link: Link, mirror: ClusterRecord) -> None:
         """Reinstall the software that serves the frontend's record, which is more recent than the mirror."""
-        from elasticluster.cluster._managed.maintenance import reinstall
+        from elasticluster.cluster._frontend.maintenance import reinstall
 
         self._handle.listener(Warned(f"Reinstalling on {mirror.stored_on}, because {link.reason}."))
         reinstall(mirror, self._store)

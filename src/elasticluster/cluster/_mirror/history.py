@@ -9,9 +9,9 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from elasticluster.cluster._history.jobs import JOBS_FILE, decode_jobs, load_jobs, store_jobs
 from elasticluster.cluster._history.recent import find_logged_losses, is_loss
 from elasticluster.cluster._mirror.session import Session
-from elasticluster.cluster._usage.jobs import JOBS_FILE, decode_jobs, load_jobs, store_jobs
 from elasticluster.engine._accounting import observe, spans
 from elasticluster.exceptions import StateError
 from elasticluster.naming import printable

@@ -12,9 +12,9 @@ from typing import Any
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.subprocesses import track_children
+from elasticluster.cluster._edits.installed import keep_installed
 from elasticluster.cluster._mirror import exchange
 from elasticluster.cluster._mirror.exchange import RejectedError, get_frontend
-from elasticluster.cluster._mirror.installed import keep_installed
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session, quote
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore

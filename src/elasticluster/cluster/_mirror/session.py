@@ -168,7 +168,7 @@ def quote(text: object) -> str:
 
 def build_server_argv() -> list[str]:
     """Return the command with which root starts the server on the frontend."""
-    from elasticluster.cluster._managed import layout
+    from elasticluster.cluster._frontend import layout
 
     server = layout.as_service([layout.PYTHON, "-I", "-m", "elasticluster.state.server", layout.STORAGE])
     return ["/bin/sh", "-c", _START, layout.PYTHON, layout.STORAGE, *server]

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
-from elasticluster.cluster._autoscaler import Autoscaler
-from elasticluster.cluster._cleanup import (
+from elasticluster.cluster._autoscaling.autoscaler import Autoscaler
+from elasticluster.cluster._cleanup.losses import (
     Jobs,
     Losses,
     find_losses,
@@ -17,10 +17,10 @@ from elasticluster.cluster._cleanup import (
     guard_against_limits,
     is_paused,
 )
-from elasticluster.cluster._cleanup import keep as keep_cluster
+from elasticluster.cluster._cleanup.losses import keep as keep_cluster
+from elasticluster.cluster._jobs.replies import Cleaned
+from elasticluster.cluster._jobs.runs import list_runs, lock_unless_scaling, store_run
 from elasticluster.cluster._run.leftovers import check_leftovers
-from elasticluster.cluster._run.record import list_runs, lock_unless_scaling, store_run
-from elasticluster.cluster._run.replies import Cleaned
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import describe_fetch
 from elasticluster.engine.hosts.claims import format_stop_hint

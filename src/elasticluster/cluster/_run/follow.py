@@ -12,14 +12,14 @@ from typing import TypeAlias
 from elasticluster._node.run.follow_on import POSSIBLE
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
-from elasticluster.cluster._autoscaler import INTERVAL, Autoscaler
+from elasticluster.cluster._autoscaling.autoscaler import INTERVAL, Autoscaler
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed.control import read_service_status
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._installation.control import read_service_status
+from elasticluster.cluster._jobs.remote import OUTAGE_TIMEOUT, Remote
+from elasticluster.cluster._jobs.replies import FollowOn, Progress, State, Summary
 from elasticluster.cluster._run.advice import complete_advice
 from elasticluster.cluster._run.holds import find_held_jobs, release_held_jobs
-from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
-from elasticluster.cluster._run.replies import FollowOn, Progress, State, Summary
 from elasticluster.cluster._run.tasks import (
     TIMEOUTS,
     WaitingTasks,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from elasticluster.cluster import _holds
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs import holds
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.engine.events import Notice
 from elasticluster.engine.holds import list_held_jobs
 from elasticluster.engine.interfaces.holds import HeldJob, format_job_ids
@@ -25,5 +25,5 @@ def find_held_jobs(remote: Remote, job: str) -> list[HeldJob]:
 
 
 def release_held_jobs(remote: Remote, jobs: Collection[HeldJob]) -> None:
-    if released := _holds.release(Handle.of(remote.cluster), jobs):
+    if released := holds.release(Handle.of(remote.cluster), jobs):
         remote.cluster.listener(Notice(f"Released {format_job_ids(released)}."))

@@ -14,7 +14,7 @@ from elasticluster._node.files.spelling import Expander
 from elasticluster._node.files.tree import Entry
 from elasticluster._node.run.script import DIRECTIVE_RE
 from elasticluster._util.text import decode_text
-from elasticluster.cluster._copy import list_paths
+from elasticluster.cluster._access.copy import list_paths
 from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.exceptions import UsageError
 from elasticluster.model import RunRecord

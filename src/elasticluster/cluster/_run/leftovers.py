@@ -9,8 +9,8 @@ from pathlib import Path
 
 from elasticluster._node.run.results import Link
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._cleanup import find_linked_results, hold_on_nodes
-from elasticluster.cluster._run.replies import Changes
+from elasticluster.cluster._cleanup.losses import find_linked_results, hold_on_nodes
+from elasticluster.cluster._jobs.replies import Changes
 from elasticluster.cluster._run.state import RunState
 from elasticluster.engine.removal.new_files import find_new_files
 from elasticluster.engine.removal.unsaved import Unsaved

@@ -14,9 +14,11 @@ from typing import Self
 from elasticluster._compat.mapping import forward
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
-from elasticluster.cluster._autoscaler import Autoscaler
+from elasticluster.cluster._autoscaling.autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs.runs import lock_run, select_run
+from elasticluster.cluster._jobs.watcher import describe_watcher
 from elasticluster.cluster._run.cleanup import Cleanup
 from elasticluster.cluster._run.follow import FAILED, Follower, Writer
 from elasticluster.cluster._run.holds import find_held_jobs, release_held_jobs
@@ -29,13 +31,11 @@ from elasticluster.cluster._run.inputs import (
     resolve_path,
     resolve_uploads,
 )
-from elasticluster.cluster._run.record import lock_run, select_run
 from elasticluster.cluster._run.startup import Startup
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import upload_input
-from elasticluster.cluster._run.watcher import describe_watcher
 from elasticluster.cluster._run.workers import WorkerLostError, WorkerWatch
-from elasticluster.cluster._workflows.hosts import HostChanges
+from elasticluster.cluster._steps.hosts import HostChanges
 from elasticluster.config.assignments import Changes
 from elasticluster.engine.hosts.claims import format_stop_hint
 from elasticluster.engine.scaling.service import is_managed

@@ -7,15 +7,15 @@ from dataclasses import replace
 from pathlib import Path
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster import _managed
-from elasticluster.cluster._cleanup import can_pause, find_running_jobs, is_paused
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._managed.control import read_service_status
+from elasticluster.cluster._cleanup.losses import can_pause, find_running_jobs, is_paused
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._installation import hooks
+from elasticluster.cluster._installation.control import read_service_status
+from elasticluster.cluster._jobs.runs import lock_unless_scaling
 from elasticluster.cluster._run.cleanup import Cleanup
-from elasticluster.cluster._run.record import lock_unless_scaling
 from elasticluster.cluster._run.state import RunState
+from elasticluster.cluster._steps.hosts import HostChanges
 from elasticluster.cluster._workflows.base import Plan
-from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.config.assignments import Changes
 from elasticluster.config.template import with_default_idle
@@ -203,7 +203,7 @@ class Startup:
         service = read_service_status(self._state.handle)
         if service and service.state is ServiceState.STOPPED:
             try:
-                _managed.reconcile(self._state.handle)
+                hooks.reconcile(self._state.handle)
             except ElastiClusterError as error:
                 self._state.warn(f"Could not restart the autoscaler: {error.message}")
 

@@ -8,11 +8,11 @@ from functools import cached_property
 from typing import Any
 
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._handle import Handle, IfChanged, Wait
+from elasticluster.cluster._core.handle import Handle, IfChanged, Wait
 from elasticluster.cluster._history.recorder import Recorder
-from elasticluster.cluster._run.record import read_kept_runs, read_runs, store_run
-from elasticluster.cluster._run.remote import Remote
-from elasticluster.cluster._run.replies import Changes
+from elasticluster.cluster._jobs.remote import Remote
+from elasticluster.cluster._jobs.replies import Changes
+from elasticluster.cluster._jobs.runs import read_kept_runs, read_runs, store_run
 from elasticluster.cluster._run.transfer import fetch_results
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.interfaces.systems import HOME

@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator
 from elasticluster._node.run.follow_on import POSSIBLE
 from elasticluster._util.parsing import format_duration
 from elasticluster._util.replies import flatten
+from elasticluster.cluster._jobs.remote import OUTAGE_TIMEOUT, Remote
+from elasticluster.cluster._jobs.replies import Job, Waiting
 from elasticluster.cluster._run.advice import complete_advice
-from elasticluster.cluster._run.remote import OUTAGE_TIMEOUT, Remote
-from elasticluster.cluster._run.replies import Job, Waiting
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ElastiClusterError
 from elasticluster.naming import format_names

@@ -15,9 +15,9 @@ from elasticluster._node.files.tree import Entry, is_special
 from elasticluster._node.run import agent
 from elasticluster._node.run.results import digest
 from elasticluster._util.files import sync_directory
+from elasticluster.cluster._jobs.remote import Remote
+from elasticluster.cluster._jobs.replies import Changes
 from elasticluster.cluster._run.inputs import check_directives, get_uploads, list_upload, read_script
-from elasticluster.cluster._run.remote import Remote
-from elasticluster.cluster._run.replies import Changes
 from elasticluster.cluster._run.tasks import format_jobs
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.engine.progress.meter import format_files

@@ -5,8 +5,8 @@ from __future__ import annotations
 import contextlib
 
 from elasticluster._util.hints import suggest_start
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._run.remote import Remote
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.live import find_dead_nodes
 from elasticluster.exceptions import ElastiClusterError, ReadinessError

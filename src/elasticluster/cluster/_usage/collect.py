@@ -12,8 +12,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from elasticluster._util.remote import RemoteCommand
+from elasticluster.cluster._history.jobs import SavedJobs, decode_jobs, read_jobs, store_jobs
 from elasticluster.cluster._history.losses import log_lost_nodes
-from elasticluster.cluster._usage.jobs import SavedJobs, decode_jobs, read_jobs, store_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine.events import Warned
@@ -29,7 +29,7 @@ from elasticluster.naming import printable
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._handle import Handle
+    from elasticluster.cluster._core.handle import Handle
 
 T = TypeVar("T")
 

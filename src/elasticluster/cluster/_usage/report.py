@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from elasticluster._util.money import format_amount
+from elasticluster.cluster._history.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.collect import Collector, call_with_timeout, describe_error
-from elasticluster.cluster._usage.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.totals import Totals, compute_totals, load_totals, store_totals
 from elasticluster.engine._accounting import spans
 from elasticluster.engine._accounting.observe import count_spans, load_sightings, note_gap
@@ -22,7 +22,7 @@ from elasticluster.model import ClusterRecord
 from elasticluster.state.history import History
 
 if TYPE_CHECKING:
-    from elasticluster.cluster._handle import Handle
+    from elasticluster.cluster._core.handle import Handle
 
 CLOUD_TIMEOUT = 20  # seconds
 JOBS_TIMEOUT = 120

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass, fields, replace
 from typing import Self
 
-from elasticluster.cluster._costs import has_cost
+from elasticluster.cluster._usage.costs import has_cost
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine._accounting.spans import BILLED, LAUNCH_TIME
 from elasticluster.engine._accounting.stored import HOUR, get_uptime

@@ -11,12 +11,12 @@ from functools import cached_property
 from pathlib import Path
 from typing import Generic, TypeVar
 
-from elasticluster.cluster import _managed
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._installation import hooks
+from elasticluster.cluster._steps.hosts import HostChanges
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
-from elasticluster.cluster._workflows.hosts import HostChanges
 from elasticluster.cluster._workflows.setup_log import SetupLog
 from elasticluster.config.source import TemplateSource
 from elasticluster.engine.configure import StartOptions
@@ -152,7 +152,7 @@ class Workflow(ABC, Generic[_PlanT]):
         if options.configure:
             require_usable_mode(record.setup, options.extra_args)
         if options.configure and not self.scope.resizes:
-            _managed.check(self.handle, draft)
+            hooks.check(self.handle, draft)
 
     def _check_agent(self) -> None:
         """Raise KeyAgentError, which has its own exit code. `start` lists it as a configuration error."""

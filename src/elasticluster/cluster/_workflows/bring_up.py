@@ -6,11 +6,11 @@ from abc import abstractmethod
 from collections.abc import Mapping
 from dataclasses import replace
 
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._edits.waiting import get_overrides, list_failed_overrides
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._steps.hosts import HostChanges, find_further_changes
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edits import Scope
-from elasticluster.cluster._workflows.hosts import HostChanges, find_further_changes
 from elasticluster.config.assignments import Assignment, Changes, list_assignments
 from elasticluster.engine.hosts.claims import reject_pause
 from elasticluster.engine.limits.deadlines import parse_lifetime

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
-from elasticluster.cluster._draft import Draft
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._edits.installed import keep_installed
 from elasticluster.cluster._edits.revert import is_same, set_aside
 from elasticluster.cluster._edits.waiting import get_overrides, list_failed_overrides, repeats_waiting_edit
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._mirror.installed import keep_installed
 from elasticluster.config import clouds
 from elasticluster.config.differences import (
     VOLUMES,

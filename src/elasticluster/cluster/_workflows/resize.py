@@ -9,12 +9,12 @@ from functools import cached_property
 from typing import Self
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._steps.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.cluster._workflows.base import Plan, StartOptions, Workflow, build_not_ready_error
 from elasticluster.cluster._workflows.edit_report import EditReport
 from elasticluster.cluster._workflows.edits import Edits, Scope, plan_edits
-from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.config.counts import check_node_counts
 from elasticluster.config.source import select_new_specs
 from elasticluster.engine.events import Notice, Warned

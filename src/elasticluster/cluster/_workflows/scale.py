@@ -7,11 +7,11 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from elasticluster.cluster._edits.files import WorkingFiles
-from elasticluster.cluster._edits.trial import review_new_nodes
-from elasticluster.cluster._handle import Handle, IfChanged
-from elasticluster.cluster._managed.control import read_service_status
-from elasticluster.cluster._steps import operation
+from elasticluster.cluster._core.handle import Handle, IfChanged
+from elasticluster.cluster._installation.control import read_service_status
+from elasticluster.cluster._steps.steps import operation
+from elasticluster.cluster._steps.trial import review_new_nodes
+from elasticluster.cluster._steps.working_files import WorkingFiles
 from elasticluster.cluster._usage.collect import save_usage
 from elasticluster.engine.autoscale import apply_round
 from elasticluster.engine.inspection.summary import ClusterState, read_state

@@ -26,11 +26,11 @@ from typing import Protocol, Self, cast
 
 from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._handle import Handle
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._steps.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.cluster._workflows.base import Plan, StartOptions
 from elasticluster.cluster._workflows.bring_up import BringUp
-from elasticluster.cluster._workflows.hosts import HostChanges, claims_hosts, find_further_changes
 from elasticluster.config.assignments import Changes
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.counts import check_node_counts

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._draft import Draft
-from elasticluster.cluster._final_backup import FinalBackup
-from elasticluster.cluster._handle import Handle, Wait
+from elasticluster.cluster._core.draft import Draft
+from elasticluster.cluster._core.handle import Handle, Wait
 from elasticluster.cluster._mirror.client import HistoryLoss
+from elasticluster.cluster._steps.final_backup import FinalBackup
 from elasticluster.cluster._usage.totals import load_totals
 from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine._accounting.totals import Cost

@@ -27,7 +27,7 @@ from tests.support.e2e.package_server import ARCHIVES
 from tests.support.e2e.python_index import locked_index
 
 from elasticluster._util.subprocesses import child
-from elasticluster.cluster._managed.bundle import LOCKS
+from elasticluster.cluster._frontend.bundle import LOCKS
 
 
 @dataclass(kw_only=True)

@@ -11,8 +11,8 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from elasticluster.cluster._managed.bundle import LOCKS, Bundle, bundle_software
-from elasticluster.cluster._managed.maintenance import find_proxy
+from elasticluster.cluster._frontend.bundle import LOCKS, Bundle, bundle_software
+from elasticluster.cluster._frontend.maintenance import find_proxy
 from elasticluster.config import inputs
 from elasticluster.config.inputs import check_inputs, find_inputs, find_problems, relocate
 from elasticluster.exceptions import ConfigurationError

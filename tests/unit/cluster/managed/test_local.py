@@ -12,9 +12,9 @@ import pytest
 from tests.simulation.world import create_world
 
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._handle import Handle
-from elasticluster.cluster._managed.local import LocalService
-from elasticluster.cluster._managed.report import RoundReport, locate_report
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._installation.local import LocalService
+from elasticluster.cluster._installation.report import RoundReport, locate_report
 from elasticluster.model import ManagedAutoscaler
 from elasticluster.repository import JsonRepository
 from elasticluster.state import codec

@@ -1,0 +1,1 @@
+"""The autoscaler, which a program, a run and the managed service all use."""

@@ -1,0 +1,1 @@
+"""Find what destroying a cluster would lose, at the end of a run or a ``with`` block."""

@@ -1,0 +1,1 @@
+"""A cluster in memory: its handle, with its nodes, providers and locks."""

@@ -1,0 +1,1 @@
+"""The jobs that ElastiCluster looks after: those that it holds, and those of stored runs."""
