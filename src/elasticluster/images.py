@@ -9,7 +9,6 @@ from elasticluster.cluster import Cluster
 from elasticluster.conf import Creator
 from elasticluster.engine.bake import Baked, Kept, delete_images, list_template_images
 from elasticluster.engine.events import Listener, Notice, ignore
-from elasticluster.engine.images.cache import ImageCache
 from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.operation import is_bake
 from elasticluster.exceptions import ClusterConflict, ClusterNotFound
@@ -89,7 +88,7 @@ def is_cached(image: PreparedImage) -> bool:
 
 def is_unused_cache(provider: AbstractCloudProvider, image: PreparedImage) -> bool:
     """Return whether an image was cached automatically and no instance uses it."""
-    return is_cached(image) and isinstance(provider, ImageCache) and not provider.is_image_in_use(image.id)
+    return is_cached(image) and not provider.is_image_in_use(image.id)
 
 
 def _cloud_providers(creator: Creator, template: str) -> list[AbstractCloudProvider]:

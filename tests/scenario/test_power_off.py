@@ -10,6 +10,7 @@ from tests.simulation.world import create_world
 
 from elasticluster._node.limits import monitor
 from elasticluster.engine.limits import timers
+from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh.probe import ParamikoProber
 
 SERVICE = """\
@@ -167,7 +168,7 @@ def test_all_known_schedulers_are_stopped_if_no_power_off_rules_are_declared(wor
         (world.directory / "site.yml").write_text("- hosts: all\n  tasks: []\n")
         world.config["setup/test"]["after"] = world.directory / "site.yml"
     else:
-        monkeypatch.setattr(timers, "PowerOffRuleSource", type("Unimplemented", (), {}))
+        monkeypatch.delattr(AnsibleSetupProvider, "list_power_off_rules")
     declared = ["elasticluster-holds-slurm.service"] if setup == "playbook" else []
     for node in start(world):
         assert node.list_stopped_units() == declared + EARLIER_UNITS

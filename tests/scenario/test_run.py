@@ -15,6 +15,7 @@ from unittest.mock import MagicMock, Mock
 
 import pytest
 from tests.simulation.world import KILLED, create_world
+from tests.support.fakes import FakeSetup
 from tests.support.local_runner import locate_local_agent
 
 from elasticluster._node.files import copier, tree
@@ -70,11 +71,13 @@ class LocalRun(Remote):
     def __init__(self, scheduler=SCHEDULER):
         Path("job.py").write_text(scheduler)
         self.events = []
+        setup = FakeSetup()
+        setup.find_job_script = lambda _: ("master", Path("job.py"))
         self.cluster = SimpleNamespace(
             record=SimpleNamespace(elastic={}, autoscaler=None),
             listener=self.events.append,
             context=lambda: SimpleNamespace(setup=None),
-            setup_provider=SimpleNamespace(find_job_script=lambda _: ("master", Path("job.py"))),
+            load_setup=lambda: setup,
         )
         self.cluster._handle = self.cluster
         paths = {"script": Path("job.sh"), "upload": Path("in"), "results": Path("out")}

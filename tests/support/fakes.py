@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from elasticluster.engine.events import Listener, NodeDone, Phase
 from elasticluster.engine.interfaces.systems import Ask, StoredData, SystemStatus, Worker
 from elasticluster.engine.launch.create import build_cluster_tags
-from elasticluster.engine.ports import AutoscalerAccess, CloudProvider, Created, SetupJob
+from elasticluster.engine.ports import AutoscalerAccess, CloudProvider, Created, SetupJob, SetupProvider
 from elasticluster.exceptions import (
     CloudProviderError,
     ConfigurationError,
@@ -143,7 +143,7 @@ class FakeIdentities:
 
 
 @dataclass
-class FakeCloud(FakeIdentities):
+class FakeCloud(FakeIdentities, CloudProvider):
     """An in-memory cloud provider.
 
     Attributes:
@@ -401,7 +401,7 @@ class FakeNetwork:
 
 
 @dataclass
-class FakeSetup:
+class FakeSetup(SetupProvider):
     """A setup provider that records jobs and reports per-node results without configuring anything.
 
     Attributes:

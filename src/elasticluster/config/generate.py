@@ -23,7 +23,6 @@ from elasticluster.config.tables import LOGIN_KEYS, NODE_STORAGE_KEYS, REFERENCE
 from elasticluster.config.values import absolute_path
 from elasticluster.config.variables import GLOBAL, is_variable
 from elasticluster.engine.managed.placement import FRONTEND_MEMORY_MB, SERVICE_MEMORY_MB
-from elasticluster.engine.worker_images import ImageInspector
 from elasticluster.exceptions import (
     CloudProviderError,
     ConfigurationError,
@@ -238,7 +237,7 @@ class TemplateGenerator:
         chosen = {"image_user": user, "image_id": spec.image_id, "flavor": spec.flavor}
         if discovery.boot_disk_size:
             with contextlib.suppress(ImageError):  # a larger image keeps its own size
-                self._check_boot(replace(spec, extra={"boot_disk_size": discovery.boot_disk_size}))
+                self._provider.check_boot(replace(spec, extra={"boot_disk_size": discovery.boot_disk_size}))
                 chosen["boot_disk_size"] = str(discovery.boot_disk_size)
         chosen |= self._get_counts()
         if self._prefers_managed and "autoscaler" not in discovery.settings:
@@ -357,11 +356,10 @@ class TemplateGenerator:
         """Return the key for worker images if the cloud can create them, and note what they cost."""
         if not self._provider.captures_instances or "playbook_path" in self._discovery.settings:
             return {}
-        if isinstance(self._provider, ImageInspector):
-            try:
-                self._provider.check_capture(spec)
-            except CloudProviderError:
-                return {}
+        try:
+            self._provider.check_capture(spec)
+        except CloudProviderError:
+            return {}
         cost = "The image takes up disk space"
         if registry.get_capabilities(ComponentRef(type=self._provider_name)).billed is not False:
             cost = "You pay for one more instance for a few minutes, and for the image's storage"
@@ -403,14 +401,10 @@ class TemplateGenerator:
     def _check_support(self, spec: NodeSpec) -> None:
         self._setup.check_images(dict.fromkeys(_KINDS, self._read_os_release(spec)))
 
-    def _check_boot(self, spec: NodeSpec) -> None:
-        if check := getattr(self._provider, "check_boot", None):  # an optional method
-            check(spec)
-
     def _fits(self, spec: NodeSpec, memory_mb: int = 0) -> bool:
         required = max(memory_mb, _MIN_MEMORY_MB, *map(self._setup.least_memory, _KINDS))
         try:
-            self._check_boot(spec)
+            self._provider.check_boot(spec)
             memory: int = self._provider.node_vars(spec.flavor).get("memory_mb", 0)
         except FlavorError:
             return False

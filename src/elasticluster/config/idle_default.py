@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from elasticluster._util.parsing import format_duration
 from elasticluster.config.template import AUTO_IDLE_SECONDS, Template, with_default_idle
 from elasticluster.engine.interfaces.limits import PowerOffEffect
-from elasticluster.engine.limits.checks import find_power_off_obstacle, get_power_off_effect
+from elasticluster.engine.limits.checks import find_power_off_obstacle
 from elasticluster.engine.limits.timers import PORT
 from elasticluster.engine.ports import SetupProvider
 from elasticluster.providers.registry import get_capabilities, make_cloud_provider, make_setup_provider
@@ -42,7 +42,7 @@ def choose_idle_default(template: Template) -> IdleDefault:
             f"{_STAYS_ON} that needs TCP port {PORT} between the nodes. If your `security_group` allows it, "
             "set `pause_when_idle=auto`.",
         )
-    billing = get_power_off_effect(cloud, cluster.specs[0]).billing
+    billing = cloud.describe_power_off(cluster.specs[0]).billing
     may_be_billed = capabilities.bills_stopped or billing == PowerOffEffect().billing
     effect = "That may not end any charges." if may_be_billed else "That ends the charges for its instances."
     pause = f"The cluster pauses after {format_duration(AUTO_IDLE_SECONDS)} without activity."

@@ -27,7 +27,7 @@ from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.start import bring_up_nodes
-from elasticluster.engine.worker_images import ImageInspector, is_worker_image, list_all_images
+from elasticluster.engine.worker_images import is_worker_image, list_all_images
 from elasticluster.exceptions import QuotaError, UnsupportedError
 from elasticluster.model import ClusterRecord, NodeSpec, PreparedImage
 
@@ -80,9 +80,8 @@ def bake_images(
     start = context.clock.now()
     existing = {} if force else _find_current_images(cluster, recipes, context)
     missing = [recipe for recipe in recipes if recipe.kinds not in existing]
-    if isinstance(context.provider, ImageInspector):
-        for recipe in missing:
-            context.provider.check_capture(recipe.spec)
+    for recipe in missing:
+        context.provider.check_capture(recipe.spec)
     errors, bases = _build_within_quota(cluster, context, missing) if missing else ({}, {})
     seconds = context.clock.now() - start
     built = [recipe.with_base_image(bases.get(recipe.spec.kind, "")) for recipe in missing]

@@ -15,7 +15,6 @@ from elasticluster.engine.ports import (
     CloudProvider,
     ClusterStore,
     EventLog,
-    LogSource,
     SetupProvider,
     SshProber,
 )
@@ -142,8 +141,7 @@ def _list_commands(
     if reachable:
         yield node, "Journal", isolate(["sh", "-c", _SYSTEM_LOGS, "sh", _CLOUD_INIT_LOG])
     with contextlib.suppress(ElastiClusterError):  # the setup provider may be missing
-        setup = context.setup
-        for log in setup.list_logs(cluster, node) if isinstance(setup, LogSource) else ():
+        for log in context.setup.list_logs(cluster, node):
             if log.node == node.name:
                 yield from [(node, log.title, log.argv)] if reachable else []
             elif (host := cluster.node(log.node)) and host.address and host.host_keys:

@@ -9,11 +9,11 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import Protocol, TypeGuard, cast, runtime_checkable
 
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import FlavorChange, StartPlan, find_instance_ids
+from elasticluster.engine.ports import CloudProvider
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.exceptions import CloudProviderError, InstanceNotFoundError
 from elasticluster.model import (
@@ -28,34 +28,16 @@ from elasticluster.model import (
 )
 
 
-@runtime_checkable
-class FlavorChanger(Protocol):
-    """A provider that can change an instance's flavor. A flavor may be a list of fallbacks."""
-
-    def can_change_flavors(self) -> bool: ...
-
-    def read_flavor(self, instance: Instance, expected: str) -> str:
-        """Return `expected` if it names an instance's flavor, otherwise the flavor; empty if unknown."""
-
-    def check_flavors(self, specs: Mapping[str, NodeSpec]) -> None:
-        """Check that instances, given by ID, can all start with the flavors of these specs."""
-
-    def change_flavor(self, instance_id: str, flavor: str) -> None:
-        """Give an instance a flavor unless it has it, keeping its disks. It may end up running or stopped."""
-
-
-def can_change_flavors(provider: object) -> TypeGuard[FlavorChanger]:
-    return isinstance(provider, FlavorChanger) and provider.can_change_flavors()
-
-
 def with_flavors(cluster: ClusterRecord, changes: Mapping[str, FlavorChange]) -> ClusterRecord:
     nodes = (_with_flavor(node, changes[node.name].new) for node in cluster.nodes if node.name in changes)
     return cluster.with_nodes(*nodes) if changes else cluster
 
 
-def adopt_flavors(cluster: ClusterRecord, provider: object, listing: Sequence[Instance]) -> ClusterRecord:
+def adopt_flavors(
+    cluster: ClusterRecord, provider: CloudProvider, listing: Sequence[Instance]
+) -> ClusterRecord:
     """Return the record with the flavors that its instances have on the cloud."""
-    if not can_change_flavors(provider):
+    if not provider.can_change_flavors():
         return cluster
     by_id = {instance.id: instance for instance in listing if instance.state is not InstanceState.TERMINATED}
     ids = find_instance_ids(cluster, {node.name for node in cluster.nodes}, listing)  # also of leaving nodes
@@ -70,14 +52,14 @@ def adopt_flavors(cluster: ClusterRecord, provider: object, listing: Sequence[In
     return cluster.with_nodes(*changed) if changed else cluster
 
 
-def with_actual_flavor(spec: NodeSpec, provider: object, instance: Instance) -> NodeSpec:
+def with_actual_flavor(spec: NodeSpec, provider: CloudProvider, instance: Instance) -> NodeSpec:
     """Return a spec with the flavor that an instance has on the cloud, if that is known."""
-    actual = _read_flavor(provider, instance, spec.flavor) if can_change_flavors(provider) else ""
+    actual = _read_flavor(provider, instance, spec.flavor) if provider.can_change_flavors() else ""
     return replace(spec, flavor=actual or spec.flavor)
 
 
 def find_changes(
-    cluster: ClusterRecord, provider: object, plan: StartPlan, specs: Mapping[str, NodeSpec]
+    cluster: ClusterRecord, provider: CloudProvider, plan: StartPlan, specs: Mapping[str, NodeSpec]
 ) -> dict[str, FlavorChange]:
     """Return the changes to the flavors in `specs` that a start could make, by node name."""
     changes = {
@@ -90,10 +72,10 @@ def find_changes(
 
 
 def select_possible(
-    cluster: ClusterRecord, provider: object, plan: StartPlan, changes: Mapping[str, FlavorChange]
+    cluster: ClusterRecord, provider: CloudProvider, plan: StartPlan, changes: Mapping[str, FlavorChange]
 ) -> dict[str, FlavorChange]:
     """Leave out the changes that would restart a node that is in use."""
-    if not (changes and can_change_flavors(provider)):
+    if not (changes and provider.can_change_flavors()):
         return {}
     possible = {}
     for name, change in changes.items():
@@ -119,11 +101,11 @@ def _can_restart(cluster: ClusterRecord, node: NodeRecord, instance: Instance) -
     return bool(is_interrupted and not is_needed and instance.market != "spot")
 
 
-def check_changes(cluster: ClusterRecord, provider: object, plan: StartPlan) -> None:
+def check_changes(cluster: ClusterRecord, provider: CloudProvider, plan: StartPlan) -> None:
     """Check a plan's new flavors, which `cluster` has, together with the other instances that it resumes."""
     nodes = (node for node in cluster.nodes if node.name in plan.flavors or node.name in plan.resume)
     specs = {plan.present[node.name].id: node.spec for node in nodes if node.spec.flavor}
-    cast("FlavorChanger", provider).check_flavors(specs)
+    provider.check_flavors(specs)
 
 
 def start_on_new_flavor(
@@ -140,7 +122,7 @@ def start_on_new_flavor(
     """
     context.tell(Notice(f"Changing the flavor of {name} from {change.old} to {change.new} …"))
     try:
-        cast("FlavorChanger", context.provider).change_flavor(change.instance, change.new)
+        context.provider.change_flavor(change.instance, change.new)
         store(change.new)
         resume_instance(context, change.instance)
     except CloudProviderError as error:
@@ -153,7 +135,7 @@ def start_on_new_flavor(
 
 def restore_flavor(context: Context, name: str, change: FlavorChange, reason: str) -> None:
     context.tell(Warned(f"Restoring flavor {change.old}, because {name} failed on {change.new}: {reason}"))
-    cast("FlavorChanger", context.provider).change_flavor(change.instance, change.old)
+    context.provider.change_flavor(change.instance, change.old)
 
 
 def resume_instance(context: Context, instance_id: str) -> None:
@@ -204,7 +186,7 @@ def restore_failed(operation: Operation) -> list[str]:
     return restarted
 
 
-def _read_flavor(provider: FlavorChanger, instance: Instance, expected: str) -> str:
+def _read_flavor(provider: CloudProvider, instance: Instance, expected: str) -> str:
     with contextlib.suppress(CloudProviderError):  # such as an unknown flavor, which the preflight reports
         return provider.read_flavor(instance, expected)
     return ""

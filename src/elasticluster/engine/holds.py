@@ -8,7 +8,6 @@ from collections.abc import Collection, Sequence
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
-from elasticluster.engine.interfaces.systems import JobHolder
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ElastiClusterError, ReadinessError
@@ -70,5 +69,4 @@ def _control(
         target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
         return context.prober.output(target, command, _TIMEOUT)
 
-    setup = context.setup
-    return setup.control_holds(cluster, ask, action, jobs) if isinstance(setup, JobHolder) else ()
+    return context.setup.control_holds(cluster, ask, action, jobs)

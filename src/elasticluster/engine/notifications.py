@@ -32,8 +32,7 @@ def list_notifying_nodes(cluster: ClusterRecord, context: Context) -> dict[str, 
     """Return the events that each node's service sends, the coordinator's first."""
     events = {find_notifying_node(cluster, context): ["limit_near", "limit_reached", "limit_postponed"]}
     events.setdefault(find_home_server(cluster, context.setup), [])
-    find_job_script = getattr(context.setup, "find_job_script", None)
-    if found := find_job_script and find_job_script(cluster):
+    if found := context.setup.find_job_script(cluster):
         events.setdefault(found[0], []).append("job_mail")
     return {name: [*names, "disk_filling"] for name, names in events.items()}
 

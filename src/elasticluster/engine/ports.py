@@ -8,14 +8,20 @@ third-party subclass must define.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Protocol, runtime_checkable
 
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.engine.events import Listener
 from elasticluster.engine.interfaces.demand import Demand
-from elasticluster.engine.interfaces.storage import LocalDisks
+from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
+from elasticluster.engine.interfaces.hosts import Footprint
+from elasticluster.engine.interfaces.jobs import JobReport
+from elasticluster.engine.interfaces.limits import PowerOffEffect, PowerOffRules, Probe
+from elasticluster.engine.interfaces.quotas import Quota
+from elasticluster.engine.interfaces.storage import IdentityKey, LocalDisks
 from elasticluster.engine.interfaces.systems import Ask, SizeLookup, StoredData, SystemStatus
 from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import (
@@ -31,6 +37,7 @@ from elasticluster.model import (
     NodeSpec,
     Page,
     PreparedImage,
+    Price,
     ProbeResult,
     Resource,
     SetupResult,
@@ -76,6 +83,9 @@ class ComputeProvider(Protocol):
 
     shares_kernel: bool = False
     """Whether instances are containers that share the host's kernel."""
+
+    listing_lag: float = 0.0
+    """Eventual-consistency window of listings, in seconds."""
 
     account_hint: str = ""
     """A sentence on what :meth:`account` identifies and what selects it, for an error about the wrong one."""
@@ -137,6 +147,29 @@ class ComputeProvider(Protocol):
             errors by instance ID; ``InstanceNotFoundError`` for an instance that has been destroyed.
         """
 
+    def reboot_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
+        """Reboot instances without their cooperation, keeping their disks; return errors by instance ID.
+
+        By default, they are paused and resumed.
+        """
+        try:
+            errors = self.pause_instances(ids)
+        except UnsupportedError as error:
+            return dict.fromkeys(ids, error)
+        stopped = [instance for instance in ids if instance not in errors]
+        return {**errors, **(self.resume_instances(stopped) if stopped else {})}
+
+    def measure_quotas(self, specs: Sequence[NodeSpec]) -> Sequence[Mapping[Quota, int]]:
+        """Return for each spec how much one new node takes from each quota that can be read."""
+        return [{} for _ in specs]
+
+    def has_cloud_firewall(self, spec: NodeSpec) -> bool:
+        """Return whether a firewall stands between a node and the other hosts in its subnet.
+
+        If not, the nodes admit each other by address, so adding or removing one updates all others.
+        """
+        return True
+
     def list_resources(self, cluster: str | None = None) -> list[Resource]:
         """Return the resources created by :meth:`prepare`, optionally filtered by cluster UUID."""
         return []
@@ -170,6 +203,69 @@ class ComputeProvider(Protocol):
         return {}
 
 
+class FlavorChanger(Protocol):
+    """Changes the flavor of existing instances. A flavor may be a list of fallbacks."""
+
+    def can_change_flavors(self) -> bool:
+        """Return whether :meth:`change_flavor` is supported."""
+        return False
+
+    def read_flavor(self, instance: Instance, expected: str) -> str:
+        """Return `expected` if it names an instance's flavor, otherwise the flavor; empty if unknown."""
+        return ""
+
+    def check_flavors(self, specs: Mapping[str, NodeSpec]) -> None:
+        """Check that instances, given by ID, can all start with the flavors of these specs."""
+        return
+
+    def change_flavor(self, instance_id: str, flavor: str) -> None:
+        """Give an instance a flavor unless it has it, keeping its disks. It may end up running or stopped."""
+        raise UnsupportedError("This cloud provider cannot change an instance's flavor.")
+
+
+class CostProvider(Protocol):
+    """Describes what nodes cost, and what happens when they power off at a spending limit."""
+
+    def has_prices(self) -> bool:
+        """Return whether :meth:`get_price` may succeed, without calling the cloud."""
+        return False
+
+    def get_price(self, spec: NodeSpec) -> Price | None:
+        """Return the highest possible hourly price for a node with this spec, or None if it is unknown."""
+        return None
+
+    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
+        """Return whether a stored price omits charges that lookups now include. Makes no API calls."""
+        return False
+
+    def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
+        """Describe what happens when a node with this spec powers itself off. Makes no API calls."""
+        return PowerOffEffect()
+
+
+class StorageProvider(Protocol):
+    """Describes the nodes' ephemeral disks, and their access to buckets."""
+
+    local_disks: LocalDisks = LocalDisks()
+    """How a node recognizes the disks that it may use for scratch space."""
+
+    def has_local_disks(self, spec: NodeSpec) -> bool:
+        """Return whether a node's flavor includes disks that are erased at power-off."""
+        return False
+
+    def explain_missing_disks(self, spec: NodeSpec) -> str:
+        """Return why a node may have no usable local disk and what to change, or an empty string."""
+        return "this provider cannot tell which disks are ephemeral, so none is ever formatted"
+
+    def find_identity_key(self, spec: NodeSpec, service: str) -> IdentityKey | None:
+        """Return None if this cloud's identities are not valid for the service, ``s3`` or ``gs``."""
+        return None
+
+    def is_own_key(self, key_id: str) -> bool:
+        """Return whether the provider authenticates with this access key ID or service account."""
+        return False
+
+
 class ImageProvider(Protocol):
     """Manages base images and baked images."""
 
@@ -197,6 +293,14 @@ class ImageProvider(Protocol):
         """
         return {}
 
+    def check_boot(self, spec: NodeSpec) -> None:
+        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
+        return
+
+    def check_capture(self, spec: NodeSpec) -> None:
+        """Raise :class:`UnsupportedError` if a node with this spec cannot be captured as an image."""
+        return
+
     def capture_instances(self, requests: Sequence[ImageRequest]) -> Mapping[str, CloudProviderError]:
         """Create images from instances and wait until the images are bootable, unless a request says not to.
 
@@ -210,6 +314,26 @@ class ImageProvider(Protocol):
     def list_images(self) -> list[PreparedImage]:
         """Return all images with ElastiCluster tags, regardless of owner."""
         return []
+
+    def list_all_images(self) -> list[PreparedImage]:
+        """Return all baked and cached images, including incomplete ones, whose key is empty."""
+        return self.list_images()
+
+    def get_cache_limit(self) -> int:
+        """Return the size limit of the image cache in bytes, which is 0 if there is no cache."""
+        return 0
+
+    def list_cached_images(self) -> list[PreparedImage]:
+        """Return the cached images of all owners. :meth:`list_images` omits them."""
+        return []
+
+    def is_image_in_use(self, image_id: str) -> bool:
+        """Return whether an instance that was created from a cached image may still exist."""
+        return True
+
+    def get_builder_flavor(self, flavor: str) -> str:
+        """Return the flavor on which to build the cached image for nodes of the given flavor."""
+        return flavor
 
     def remove_images(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         """Delete images. Missing images are ignored, and images in use are kept.
@@ -353,7 +477,16 @@ class IdentityProvider(Protocol):
         return
 
 
-class CloudProvider(ComputeProvider, ImageProvider, VolumeProvider, IdentityProvider, Protocol):
+class CloudProvider(
+    ComputeProvider,
+    FlavorChanger,
+    CostProvider,
+    StorageProvider,
+    ImageProvider,
+    VolumeProvider,
+    IdentityProvider,
+    Protocol,
+):
     """A cloud or a local container engine.
 
     Methods must be thread-safe and raise :class:`CloudProviderError` on failure. The default implementations
@@ -440,6 +573,31 @@ class SetupProvider(Protocol):
         """
         return ""
 
+    def list_packages(self, kind: str) -> Collection[str]:
+        """Return identifiers for the packages that a node kind needs beyond what its image key covers."""
+        return ()
+
+    def has_before_playbook(self) -> bool:
+        """Return whether a playbook of the user's runs before the software is installed."""
+        return False
+
+    def restrict_to_cacheable(self) -> SetupProvider | None:
+        """Return a provider that installs only the software that may be cached, or None if there is none."""
+        return None
+
+    def announce_hardware(self, job: SetupJob, tell: Listener) -> SetupResult:
+        """Update only the controllers. ``job.kind_vars`` has what was ``measured`` on some kinds."""
+        return SetupResult()
+
+    def list_footprints(self, cluster: ClusterRecord) -> Mapping[str, Footprint]:
+        """Return what setup changes on each node, by node name."""
+        unknown = Footprint(changes=("whatever the setup provider changes, which is not undone",))
+        return {node.name: unknown for node in cluster.nodes}
+
+    def stand_by(self, cluster: ClusterRecord) -> AbstractContextManager[None]:
+        """Start the setup tool in the background, for a setup of `cluster` inside the ``with`` block."""
+        return nullcontext()
+
     def bake(self, job: SetupJob, tell: Listener) -> SetupResult:
         """Install software on the usable nodes and prepare them for image capture.
 
@@ -493,6 +651,38 @@ class SetupProvider(Protocol):
             one line for each lost job, saying what was done.
         """
         return []
+
+    def report_jobs(
+        self, cluster: ClusterRecord, ask: Ask, since: Mapping[str, int], seconds: float
+    ) -> Sequence[JobReport]:
+        """Query each batch system for up to `seconds`. `since` has a cursor by system name."""
+        return ()
+
+    def control_holds(
+        self, cluster: ClusterRecord, ask: Ask, action: HoldAction, jobs: Collection[HeldJob]
+    ) -> Sequence[HeldJob]:
+        """Hold, list or release interrupted jobs on each controller; return those listed or released."""
+        return ()
+
+    def find_job_script(self, cluster: ClusterRecord) -> tuple[str, Path] | None:
+        """Return the node that accepts jobs and its role's ``files/job.py``, if there is one."""
+        return None
+
+    def list_directives(self, job_script: Path) -> Sequence[str]:
+        """Return the prefixes of the directives that the role with this ``files/job.py`` declares."""
+        return ()
+
+    def list_activity_probes(self, cluster: ClusterRecord) -> Sequence[Probe]:
+        """Return the commands that nodes run to check for jobs before pausing an idle cluster."""
+        return ()
+
+    def list_power_off_rules(self, cluster: ClusterRecord) -> Mapping[str, PowerOffRules]:
+        """Return how the schedulers on each node kind are shut down at a spending limit."""
+        return {}
+
+    def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:
+        """Return the commands for the logs about a node, on the node itself and on its controllers."""
+        return ()
 
     def pages(self, cluster: ClusterRecord) -> Sequence[Page]:
         """Return the cluster's web interfaces, listing those on controllers first."""
@@ -624,14 +814,6 @@ class LogCommand:
     node: str
     title: str
     argv: tuple[str, ...]
-
-
-@runtime_checkable
-class LogSource(Protocol):
-    """A setup provider that knows where its services keep their logs."""
-
-    def list_logs(self, cluster: ClusterRecord, node: NodeRecord) -> Sequence[LogCommand]:
-        """Return the commands for the logs about a node, on the node itself and on its controllers."""
 
 
 class EventLog:

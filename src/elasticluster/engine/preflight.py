@@ -18,7 +18,7 @@ from elasticluster.engine.images.selection import (
 from elasticluster.engine.interfaces.systems import describe_data
 from elasticluster.engine.kinds import list_free_names
 from elasticluster.engine.launch.create import add_boot_commands, build_requests
-from elasticluster.engine.launch.quotas import QuotaProvider, describe_quota_limits
+from elasticluster.engine.launch.quotas import describe_quota_limits
 from elasticluster.engine.launch.reboot import find_survivors
 from elasticluster.engine.limits.enforce import check_limits
 from elasticluster.engine.managed import identity
@@ -106,7 +106,7 @@ def _list_quota_limits(
 ) -> list[str]:
     """Return nothing if the plan resumes or destroys instances, whose share of the quotas is unknown."""
     is_known = not (plan.resume or plan.discard or plan.leaving)
-    if cluster.elastic and is_known and isinstance(context.provider, QuotaProvider):
+    if cluster.elastic and is_known:
         with contextlib.suppress(CloudProviderError):  # the other checks report what prevents a start
             return [*describe_quota_limits(cluster, requests, context.provider)]
     return []

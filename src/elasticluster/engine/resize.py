@@ -20,7 +20,7 @@ from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.home_server import find_server
 from elasticluster.engine.hosts.claims import back_up_hosts, warn_still_claimed
 from elasticluster.engine.inspection.live import find_dead_nodes, read_live_state
-from elasticluster.engine.interfaces.systems import EarlyStarter, describe_data
+from elasticluster.engine.interfaces.systems import describe_data
 from elasticluster.engine.kinds import check_bounds, get_history, with_history
 from elasticluster.engine.launch.connect import write_known_hosts
 from elasticluster.engine.limits.reconcile import reconcile
@@ -106,9 +106,7 @@ def _prepare_setup(
     expected: ClusterRecord, context: Context, options: StartOptions
 ) -> AbstractContextManager[None]:
     """Let the setup provider start its tool while the instances boot."""
-    if options.configure and isinstance(setup := context.setup, EarlyStarter):
-        return setup.stand_by(expected)
-    return nullcontext()
+    return context.setup.stand_by(expected) if options.configure else nullcontext()
 
 
 def remove_nodes(

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from elasticluster.engine.interfaces.network import FirewallInspector
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ports import SetupJob
-from elasticluster.engine.storage.checks import get_local_disks
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, Json, NodeSpec
 
@@ -31,14 +29,11 @@ def check_sizes(cluster: ClusterRecord, context: Context) -> None:
 
 def _describe_network(cluster: ClusterRecord, context: Context) -> Mapping[str, Json]:
     """Return the fact ``exposed`` if any node lacks a cloud firewall, or if that is unknown."""
-    provider = context.provider
-    is_exposed = cluster.uses_existing_hosts
-    if isinstance(provider, FirewallInspector):
-        try:
-            is_exposed = not all(provider.has_cloud_firewall(node.spec) for node in cluster.nodes)
-        except CloudProviderError:  # the stricter rules work on every network
-            is_exposed = True
-    return {"exposed": True} if is_exposed else {}
+    try:
+        is_protected = all(context.provider.has_cloud_firewall(node.spec) for node in cluster.nodes)
+    except CloudProviderError:  # the stricter rules work on every network
+        is_protected = False
+    return {"exposed": True} if cluster.uses_existing_hosts or not is_protected else {}
 
 
 def make_setup_job(
@@ -56,5 +51,5 @@ def make_setup_job(
         kind_vars={kind: get_node_size(context, elastic.spec) for kind, elastic in cluster.elastic.items()},
         extra_args=extra_args,
         verbosity=verbosity,
-        local_disks=get_local_disks(context.provider),
+        local_disks=context.provider.local_disks,
     )

@@ -70,7 +70,7 @@ def _sweep(
     handle: Callable[[Sequence[Instance]], list[str]],
 ) -> list[str]:
     """Pass listings to `handle` until it has nothing to wait for; return what is left at the deadline."""
-    window = max(getattr(provider, "listing_lag", 0), provider.polling_interval)
+    window = max(provider.listing_lag, provider.polling_interval)
     deadline, was_quiet = clock.now() + timeout, False
     while True:
         unfinished = handle(provider.list_instances(uuid))

@@ -8,7 +8,6 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Protocol, runtime_checkable
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine._accounting.observe import note_builder_stop
@@ -18,7 +17,7 @@ from elasticluster.engine.plan import list_builders
 from elasticluster.engine.ports import Clock, CloudProvider
 from elasticluster.engine.wait import wait_until
 from elasticluster.exceptions import CloudProviderError, CredentialsError
-from elasticluster.model import ClusterRecord, Instance, NodeSpec, PreparedImage
+from elasticluster.model import ClusterRecord, Instance, PreparedImage
 from elasticluster.naming import is_builder
 
 SNAPSHOT_TIMEOUT = 3600
@@ -27,25 +26,11 @@ SNAPSHOT_TIMEOUT = 3600
 _DELETION_TIMEOUT = 300  # seconds; instances may still be shutting down, or the image may be unfinished
 
 
-@runtime_checkable
-class ImageInspector(Protocol):
-    """Optional methods of a cloud provider that bakes images."""
-
-    def list_all_images(self) -> list[PreparedImage]:
-        """Return all baked images, including incomplete ones, whose key is empty."""
-
-    def check_capture(self, spec: NodeSpec) -> None:
-        """Raise :class:`UnsupportedError` if a node with this spec cannot be captured as an image."""
-
-    def check_boot(self, spec: NodeSpec) -> None:
-        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
-
-
 def list_all_images(provider: CloudProvider) -> list[PreparedImage]:
     """Return every baked or cached image and every leftover snapshot on a cloud, for any owner."""
     if not provider.captures_instances:
         return []
-    return provider.list_all_images() if isinstance(provider, ImageInspector) else provider.list_images()
+    return provider.list_all_images()
 
 
 def is_worker_image(image: PreparedImage, uuid: str | None = None) -> bool:

@@ -11,7 +11,6 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 from tests.support.copying import connect
@@ -19,8 +18,8 @@ from tests.support.fork_server import run_cli
 from tests.support.ports import free_port
 from tests.support.processes import read_state
 
-from elasticluster import Cluster
 from elasticluster.cluster._jobs.remote import Remote
+from elasticluster.engine.ports import SetupProvider
 from elasticluster.exceptions import ClusterError, ClusterNotFound, NodeNotFound, ReadinessError, UsageError
 from elasticluster.playbooks.nodelib import poll
 
@@ -311,8 +310,7 @@ def test_destination_of_a_list_is_a_directory(cluster, tmp_path):
 
 def test_run_does_not_use_a_login_from_before_it(server, tmp_path, monkeypatch):
     cluster = connect(server, tmp_path)
-    provider = SimpleNamespace(find_job_script=lambda _record: ("frontend001", Path(__file__)))
-    monkeypatch.setattr(Cluster, "setup_provider", provider)
+    monkeypatch.setattr(SetupProvider, "find_job_script", lambda *_: ("frontend001", Path(__file__)))
     cluster.exec("true")
     before = server.logins
     assert Remote(cluster, "example").call("hash", files=[]) == {"digests": []}

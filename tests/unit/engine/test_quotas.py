@@ -4,7 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from elasticluster.engine.launch.quotas import Quota, describe_quota_limits
+from elasticluster.engine.interfaces.quotas import Quota
+from elasticluster.engine.launch.quotas import describe_quota_limits
 from elasticluster.model import ClusterRecord, ComponentRef, ElasticKind, NodeSpec
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 from unittest.mock import Mock
 
 import pytest
+from tests.support.fakes import FakeCloud
 
 from elasticluster.engine.interfaces.limits import PowerOffEffect
 from elasticluster.engine.limits.results import describe_volatile_storage, list_result_probes
@@ -32,10 +33,10 @@ def test_whole_disk_is_searched_if_the_instance_may_be_deleted(loss, is_elastic,
 
 
 def test_users_own_idle_limit_is_never_suspended():
-    assert not list_result_probes(replace(CLUSTER, limits=Limits(pause_when_idle=1800)), object(), NODE)
+    assert not list_result_probes(replace(CLUSTER, limits=Limits(pause_when_idle=1800)), FakeCloud(), NODE)
 
 
 def test_monitor_searches_the_held_paths_that_a_pause_would_erase():
     erased = "/dev/shm/.work"  # noqa: S108
     node = replace(NODE, unsaved_paths=(erased, "/data/out", "/home/ada/out", "~/out"))
-    assert describe_volatile_storage(replace(CLUSTER, elastic={}), object(), node)["scratch"] == [erased]
+    assert describe_volatile_storage(replace(CLUSTER, elastic={}), FakeCloud(), node)["scratch"] == [erased]

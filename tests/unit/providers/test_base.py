@@ -8,7 +8,15 @@ from typing import Any
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.exceptions import CredentialsError, InstanceError, InstanceNotFoundError, QuotaError
+from elasticluster.engine._accounting.prices import add_prices
+from elasticluster.engine.limits.ports import PriceSource
+from elasticluster.exceptions import (
+    CredentialsError,
+    InstanceError,
+    InstanceNotFoundError,
+    QuotaError,
+    UnsupportedError,
+)
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,
@@ -18,6 +26,7 @@ from elasticluster.model import (
     NodeRecord,
     NodeSpec,
     NodeState,
+    Price,
     Tags,
 )
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
@@ -360,3 +369,29 @@ def test_calls_on_a_copied_provider_do_not_affect_the_original():
     clone = copy.copy(original)
     clone.stop_instances(["b"])
     assert (original.stopped, clone.stopped) == ("a", "b")
+
+
+def test_optional_features_are_off_by_default() -> None:
+    provider = DictProvider([])
+    assert not any((provider.has_prices(), provider.can_change_flavors(), provider.get_cache_limit()))
+    assert (provider.measure_quotas([SPEC]), provider.list_all_images()) == ([{}], [])
+    assert isinstance(provider.reboot_instances(["id-a"])["id-a"], UnsupportedError)
+
+
+@pytest.mark.parametrize("bases", [(DictProvider,), (DictProvider, PriceSource), (PriceSource, DictProvider)])
+def test_provider_can_supply_prices_with_or_without_inheriting_price_source(bases) -> None:
+    class Priced(*bases):
+        __init__ = DictProvider.__init__
+
+        def has_prices(self) -> bool:
+            return True
+
+        def get_price(self, spec: NodeSpec) -> Price:
+            return Price(hourly=2, source="list")
+
+    cluster = ClusterRecord(
+        name="mine", uuid="u-1", template="t", cloud=ComponentRef(type="x"), setup=ComponentRef(type="y")
+    )
+    assert [price.hourly for price in add_prices(cluster, Priced([]), [SPEC], 0).ledger.prices.values()] == [
+        2
+    ]

@@ -59,9 +59,8 @@ def _suggest_edit(record: ClusterRecord) -> str:
 def _list_senders(handle: Handle) -> list[_Sender]:
     record = handle.record
     find_test_sender(handle)  # requires a URL
-    find_job_script = getattr(handle.cluster.setup_provider, "find_job_script", None)
     events = list_notifying_nodes(record, handle.context())
-    if found := find_job_script and find_job_script(record):
+    if found := handle.load_setup().find_job_script(record):
         events.setdefault(found[0], []).append("run_ended")
     if has_backups(record):
         events.setdefault(find_server(handle), []).append("backup_failed")

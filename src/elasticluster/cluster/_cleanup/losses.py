@@ -13,7 +13,7 @@ from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.engine.account import list_cluster_instances
-from elasticluster.engine.interfaces.jobs import UNFINISHED, JobSource
+from elasticluster.engine.interfaces.jobs import UNFINISHED
 from elasticluster.engine.interfaces.systems import BATCH
 from elasticluster.engine.limits.checks import describe_unsafe_power_off, is_lost_at_power_off
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
@@ -309,8 +309,7 @@ def _check_owners(handle: Handle, jobs: Jobs) -> Jobs:
         target = build_ssh_target(record, node, context.store.key_pair(record))
         return context.prober.output(target, command, _QUERY_TIMEOUT)
 
-    setup = context.setup
-    reports = setup.report_jobs(record, ask, {}, _QUERY_TIMEOUT / 2) if isinstance(setup, JobSource) else ()
+    reports = context.setup.report_jobs(record, ask, {}, _QUERY_TIMEOUT / 2)
     if error := next((report.error for report in reports if report.error), ""):
         return Jobs(f"{jobs.description}, whose owners are unknown: {error}", is_known=False)
     owners = {job.user for report in reports for job in report.jobs if job.state in UNFINISHED}

@@ -17,6 +17,7 @@ from elasticluster._node.run.progress import STATUS
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, ReplyError, decode_reply, flatten, reject_reply
 from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._jobs.replies import REPLIES
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.limits.results import list_volatile_directories
@@ -61,8 +62,8 @@ class Remote:
     """
 
     def __init__(self, cluster: Cluster, name: str) -> None:
-        find = getattr(cluster.setup_provider, "find_job_script", None)
-        found = find(cluster.record) if find else None
+        self._setup = Handle.of(cluster).load_setup()
+        found = self._setup.find_job_script(cluster.record)
         if not found:
             raise ConfigurationError(
                 f"Template '{cluster.template}' has no batch system that `run` supports.",
@@ -105,8 +106,7 @@ class Remote:
 
     def list_directives(self) -> Sequence[str]:
         """Return the directives that the scheduler reads, if they are known before its node has started."""
-        find = getattr(self.cluster.setup_provider, "list_directives", None)
-        return find(self._job_script) if find else ()
+        return self._setup.list_directives(self._job_script)
 
     def may_link_to_temporary_files(self) -> bool:
         """Return whether the run's results link to files that a pause would erase, or that is unknown."""

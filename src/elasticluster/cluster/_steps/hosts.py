@@ -8,7 +8,7 @@ from itertools import groupby
 
 from elasticluster.cluster._core.draft import Draft
 from elasticluster.cluster._core.handle import Handle
-from elasticluster.engine.interfaces.hosts import Footprint, FootprintSource, HostPlan, HostProvider
+from elasticluster.engine.interfaces.hosts import HostPlan, HostProvider
 from elasticluster.naming import printable
 
 
@@ -68,8 +68,9 @@ def find_further_changes(
     record, stored = draft.record, handle.stored
     if not (stored and record.uses_existing_hosts):
         return {}
-    before = _list_footprints(Draft(handle, stored))
-    edited = {name: item for name, item in _list_footprints(draft).items() if item != before.get(name)}
+    before = Draft(handle, stored).load_setup().list_footprints(stored)
+    after = draft.load_setup().list_footprints(record)
+    edited = {name: item for name, item in after.items() if item != before.get(name)}
     if check and isinstance(provider := draft.cloud_provider, HostProvider):
         provider.check_claimed_hosts(record, edited)
     hosts: dict[tuple[str, ...], list[str]] = {}
@@ -79,8 +80,3 @@ def find_further_changes(
             if added := tuple(change for change in edited[node.name].changes if change not in confirmed):
                 hosts.setdefault(added, []).append(node.spec.host)
     return hosts
-
-
-def _list_footprints(draft: Draft) -> Mapping[str, Footprint]:
-    setup = draft.load_setup()
-    return setup.list_footprints(draft.record) if isinstance(setup, FootprintSource) else {}

@@ -18,7 +18,7 @@ from elasticluster.cluster._usage.totals import Totals, compute_totals, load_tot
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine.events import Warned
 from elasticluster.engine.inspection.live import may_have_services
-from elasticluster.engine.interfaces.jobs import JobReport, JobSource
+from elasticluster.engine.interfaces.jobs import JobReport
 from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.operation import Context, with_address
 from elasticluster.engine.plan import plan_start
@@ -134,10 +134,7 @@ class Collector:
             target = build_ssh_target(cluster, node, context.store.key_pair(cluster))
             return call_with_timeout(lambda: context.prober.output(target, command, timeout), timeout, name)
 
-        setup = context.setup
-        if not isinstance(setup, JobSource):
-            return []
-        return setup.report_jobs(cluster, ask, since, timeout * _SCRIPT_SHARE)
+        return context.setup.report_jobs(cluster, ask, since, timeout * _SCRIPT_SHARE)
 
     @contextlib.contextmanager
     def _warn_on_error(self, subject: str) -> Iterator[None]:

@@ -11,7 +11,6 @@ from elasticluster.cluster._edits.waiting import get_overrides
 from elasticluster.cluster._workflows.edits import Edits, Scope, is_flavor_edit
 from elasticluster.config.differences import VOLUMES, Difference, Disposition
 from elasticluster.config.tables import LIMIT_KEYS
-from elasticluster.engine.flavors import can_change_flavors
 from elasticluster.engine.removal.checks import can_replace_nodes
 from elasticluster.model import VolumeSpec
 from elasticluster.naming import format_names
@@ -142,7 +141,7 @@ class EditReport:
     def _can_pause_for_flavors(self) -> bool:
         provider, record = self._edits.draft.cloud_provider, self._record
         permanent = (node for node in record.nodes if node.kind not in record.elastic)
-        return can_change_flavors(provider) and all(node.market != "spot" for node in permanent)
+        return provider.can_change_flavors() and all(node.market != "spot" for node in permanent)
 
     def _suggest_pause(self) -> Remedy:
         restart = ("pause", self._record.name), ("resume", self._record.name, "--yes")

@@ -5,12 +5,11 @@ from __future__ import annotations
 import logging
 import threading
 from dataclasses import replace
-from typing import TypeGuard
 
 from elasticluster.engine._accounting.observe import note_cost_gap
 from elasticluster.engine._accounting.stored import HOUR
 from elasticluster.engine._accounting.totals import get_price_key
-from elasticluster.engine.interfaces.limits import PriceReviewer, PriceSource
+from elasticluster.engine.ports import CloudProvider
 from elasticluster.exceptions import CloudProviderError
 from elasticluster.model import ClusterRecord, NodeSpec, Price
 
@@ -20,26 +19,27 @@ _MAX_AGE = 7 * 24 * HOUR
 _TIMEOUT = 10  # seconds
 
 
-def has_prices(provider: object) -> TypeGuard[PriceSource]:
-    return isinstance(provider, PriceSource) and provider.has_prices()
+def has_prices(provider: CloudProvider) -> bool:
+    return provider.has_prices()
 
 
-def find_underpriced(cluster: ClusterRecord, provider: object) -> list[NodeSpec]:
+def find_underpriced(cluster: ClusterRecord, provider: CloudProvider) -> list[NodeSpec]:
     """Return the specs whose stored price is known to be too low."""
     return [
         spec
         for spec in cluster.specs
-        if isinstance(provider, PriceReviewer)
-        and spec.kind not in cluster.limits.hourly_costs
+        if spec.kind not in cluster.limits.hourly_costs
         and (price := cluster.ledger.prices.get(get_price_key(spec)))
         and provider.is_price_too_low(spec, price)
     ]
 
 
-def add_prices(cluster: ClusterRecord, provider: object, specs: list[NodeSpec], now: float) -> ClusterRecord:
+def add_prices(
+    cluster: ClusterRecord, provider: CloudProvider, specs: list[NodeSpec], now: float
+) -> ClusterRecord:
     """Return the record with prices for `specs`, whose flavors were set outside ElastiCluster."""
     lookup = PriceLookup()
-    if has_prices(provider):
+    if provider.has_prices():
         lookup.request(provider, specs, now)
     return lookup.apply(cluster, _TIMEOUT)
 
@@ -50,12 +50,12 @@ class PriceLookup:
         self._prices: dict[str, Price] = {}
         self._thread: threading.Thread | None = None
 
-    def start(self, cluster: ClusterRecord, provider: object, now: float, *, refresh: bool) -> None:
+    def start(self, cluster: ClusterRecord, provider: CloudProvider, now: float, *, refresh: bool) -> None:
         """Start a background lookup of the prices that are missing, too low or at least a week old.
 
         With `refresh`, recent prices are looked up too. Prices set in the configuration are never looked up.
         """
-        if not has_prices(provider):
+        if not provider.has_prices():
             return
         specs = {
             (get_price_key(spec), repr(spec.extra)): spec  # after an edit, a kind can be in several markets
@@ -68,7 +68,7 @@ class PriceLookup:
         wanted = [spec for (key, _), spec in specs.items() if refresh or key not in recent]
         self.request(provider, wanted, now)
 
-    def request(self, source: PriceSource, specs: list[NodeSpec], now: float) -> None:
+    def request(self, source: CloudProvider, specs: list[NodeSpec], now: float) -> None:
         if specs:
             self._thread = threading.Thread(target=self._fetch, args=(source, specs, now), daemon=True)
             self._thread.start()
@@ -82,7 +82,7 @@ class PriceLookup:
         cluster = replace(cluster, ledger=replace(cluster.ledger, prices=prices))
         return note_cost_gap(cluster) if self._too_low else cluster
 
-    def _fetch(self, source: PriceSource, specs: list[NodeSpec], now: float) -> None:
+    def _fetch(self, source: CloudProvider, specs: list[NodeSpec], now: float) -> None:
         for spec in specs:
             try:
                 price = source.get_price(spec)

@@ -8,13 +8,7 @@ from typing import NamedTuple
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.hostlist import Host, parse_hosts
-from elasticluster.engine.interfaces.hosts import (
-    Footprint,
-    FootprintSource,
-    HostPlan,
-    HostProvider,
-    HostUnreachableError,
-)
+from elasticluster.engine.interfaces.hosts import HostPlan, HostProvider, HostUnreachableError
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.plan import Batch, StartPlan
 from elasticluster.exceptions import ConfigurationError, UnsupportedError
@@ -122,7 +116,7 @@ def inspect_hosts(
     """Check the requested hosts, and describe how they will change. Clouds have none."""
     if not (requests and isinstance(context.provider, HostProvider)):
         return ()
-    plans = context.provider.inspect_hosts(cluster, requests, _list_footprints(cluster, context))
+    plans = context.provider.inspect_hosts(cluster, requests, context.setup.list_footprints(cluster))
     kinds = {name: request.spec.kind for request in requests for name in request.names}
     for plan in plans:
         _check_requirements(plan, kinds[plan.node], context)
@@ -160,20 +154,13 @@ def back_up_hosts(cluster: ClusterRecord, context: Context, targets: Collection[
     """
     if not isinstance(context.provider, HostProvider):
         return {}
-    footprints = _list_footprints(cluster, context)
+    footprints = context.setup.list_footprints(cluster)
     usable = {node.name: footprints[node.name] for node in cluster.nodes if node.usable}
     return {
         name: Failure(layer=Layer.SETUP, message=str(error))
         for name, error in context.provider.back_up_hosts(cluster, usable).items()
         if name in targets or not isinstance(error, HostUnreachableError)
     }
-
-
-def _list_footprints(cluster: ClusterRecord, context: Context) -> Mapping[str, Footprint]:
-    if isinstance(setup := context.setup, FootprintSource):
-        return setup.list_footprints(cluster)
-    unknown = Footprint(changes=("whatever the setup provider changes, which is not undone",))
-    return {node.name: unknown for node in cluster.nodes}
 
 
 def warn_still_claimed(operation: Operation, names: Collection[str]) -> None:

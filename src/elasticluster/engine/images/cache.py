@@ -11,7 +11,6 @@ import threading
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Protocol, runtime_checkable
 
 from elasticluster.engine.events import Event, Notice, Phase, TaskDone, TaskStarted, Warned, is_failure
 from elasticluster.engine.images.builders import (
@@ -29,7 +28,7 @@ from elasticluster.engine.images.selection import (
     match_images,
 )
 from elasticluster.engine.operation import Context, Operation, is_bake
-from elasticluster.engine.ports import SetupProvider
+from elasticluster.engine.ports import CloudProvider, SetupProvider
 from elasticluster.exceptions import ClusterConflict, ClusterLocked, ClusterNotFound, ElastiClusterError
 from elasticluster.model import ClusterRecord, InstanceRequest, NodeSpec, PreparedImage
 from elasticluster.naming import new_uuid
@@ -42,31 +41,6 @@ _BUILDER_PREFIX = "cache-"
 _MAX_NAME_LENGTH = 100
 _LOCK_TIMEOUT = 15 * 60  # seconds to wait for another command's build
 _thread_lock = threading.Lock()  # the store's locks do not exclude other threads
-
-
-@runtime_checkable
-class ImageCache(Protocol):
-    """Optional methods of a cloud provider that caches images. Its `list_images` omits the cached ones."""
-
-    def get_cache_limit(self) -> int:
-        """Return the size limit in bytes, which is 0 if the cache is turned off."""
-
-    def list_cached_images(self) -> list[PreparedImage]:
-        """Return the cached images of all owners."""
-
-    def is_image_in_use(self, image_id: str) -> bool:
-        """Return whether an instance that was created from the image still exists."""
-
-    def get_builder_flavor(self, flavor: str) -> str:
-        """Return the flavor on which to build the image for nodes of the given flavor."""
-
-
-@runtime_checkable
-class CacheableSetup(Protocol):
-    """An optional method of a setup provider whose software can be cached."""
-
-    def restrict_to_cacheable(self) -> SetupProvider | None:
-        """Return a provider that installs only the software that may be cached, or None if there is none."""
 
 
 def fill_cache(
@@ -116,7 +90,7 @@ def destroy_leftover_builders(cluster: ClusterRecord, context: Context) -> None:
 class _Cache:
     """One operation's view of its owner's cached images."""
 
-    def __init__(self, operation: Operation, provider: ImageCache, setup: SetupProvider) -> None:
+    def __init__(self, operation: Operation, provider: CloudProvider, setup: SetupProvider) -> None:
         self._operation, self._provider = operation, provider
         self._context = replace(operation.context, load_setup=lambda: setup, tell=self._forward)
 
@@ -124,10 +98,9 @@ class _Cache:
     def open(cls, operation: Operation) -> _Cache | None:
         """Return the cache, or None if the operation cannot use it."""
         provider = operation.context.provider
-        if operation.baking or not (isinstance(provider, ImageCache) and provider.get_cache_limit()):
+        if operation.baking or not provider.get_cache_limit():
             return None
-        setup = operation.context.setup
-        restricted = setup.restrict_to_cacheable() if isinstance(setup, CacheableSetup) else None
+        restricted = operation.context.setup.restrict_to_cacheable()
         return cls(operation, provider, restricted) if restricted else None
 
     def apply(self, requests: Sequence[InstanceRequest]) -> list[InstanceRequest]:

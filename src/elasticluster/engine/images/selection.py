@@ -5,34 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Protocol, runtime_checkable
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.engine.images.keys import ImageContents
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ports import CloudProvider, SetupProvider
-from elasticluster.engine.worker_images import ImageInspector, is_worker_image
+from elasticluster.engine.worker_images import is_worker_image
 from elasticluster.exceptions import CloudProviderError, ConfigurationError, FlavorError, ImageError
 from elasticluster.model import InstanceRequest, NodeSpec, PreparedImage
 
 _IMAGE_KEY_RE = re.compile(r"^(cloud|login|setup)$|flavor|image_|playbook|region|_groups$|_var_")
 """Matches the configuration keys that can change which image a node needs."""
-
-
-@runtime_checkable
-class PackageLister(Protocol):
-    """An optional method of a setup provider that can add packages to an image."""
-
-    def list_packages(self, kind: str) -> Collection[str]:
-        """Return identifiers for the packages that a node kind needs beyond what its image key covers."""
-
-
-@runtime_checkable
-class SetupWithHooks(Protocol):
-    """An optional method of a setup provider that can run the user's own playbooks."""
-
-    def has_before_playbook(self) -> bool:
-        """Return whether a playbook of the user's runs before the software is installed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,18 +28,17 @@ class Match:
 
 def find_boot_problem(provider: CloudProvider, spec: NodeSpec, image_id: str) -> str:
     """Return the reason a node cannot boot a baked image, such as a disk that is too small."""
-    if isinstance(provider, ImageInspector):
-        try:
-            provider.check_boot(replace(spec, image_id=image_id))
-        except (FlavorError, ImageError) as error:
-            return error.message
+    try:
+        provider.check_boot(replace(spec, image_id=image_id))
+    except (FlavorError, ImageError) as error:
+        return error.message
     return ""
 
 
 def describe_image(setup: SetupProvider, spec: NodeSpec, *, cached: bool = False) -> ImageContents:
     """Return the contents of a node's image, without the base image, which the cloud must be asked for."""
     software = setup.image_key(spec.kind)
-    packages = setup.list_packages(spec.kind) if software and isinstance(setup, PackageLister) else ()
+    packages = setup.list_packages(spec.kind) if software else ()
     return ImageContents(software=software, packages=frozenset(packages), user=spec.image_user, cached=cached)
 
 
@@ -75,7 +57,7 @@ def find_early_script(setup: SetupProvider, spec: NodeSpec) -> str:
     Such code may add a package repository. Builders do not run it, so it rules out worker images and
     cached images.
     """
-    if isinstance(setup, SetupWithHooks) and setup.has_before_playbook():
+    if setup.has_before_playbook():
         return "before"
     return "image_userdata" if spec.image_userdata.strip() else ""
 
@@ -212,12 +194,11 @@ def _suggest_baking(operation: Operation, elastic: Sequence[NodeSpec]) -> None:
     kinds = [f"'{spec.kind}'" for spec in elastic if context.setup.image_key(spec.kind)]
     if not kinds or context.provider.shares_kernel:
         return
-    if isinstance(context.provider, ImageInspector):
-        try:
-            for spec in {spec.kind: spec for spec in cluster.specs}.values():
-                context.provider.check_capture(spec)
-        except CloudProviderError:
-            return
+    try:
+        for spec in {spec.kind: spec for spec in cluster.specs}.values():
+            context.provider.check_capture(spec)
+    except CloudProviderError:
+        return
     operation.note(
         f"Each new {' or '.join(kinds)} node will spend minutes installing packages while jobs wait. Baking "
         "installs them once, on a temporary instance of each kind, and saves images that are billed until "

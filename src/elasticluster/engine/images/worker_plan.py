@@ -17,7 +17,6 @@ from elasticluster.engine.operation import Context
 from elasticluster.engine.setup_job import get_node_size
 from elasticluster.engine.worker_images import (
     SNAPSHOT_TIMEOUT,
-    ImageInspector,
     can_hand_over,
     is_worker_image,
     list_all_images,
@@ -139,8 +138,7 @@ def _plan_kind(
             f"its price, set `hourly_cost` in [cluster/{cluster.template}/{spec.kind}]."
         )
     else:
-        if isinstance(context.provider, ImageInspector):
-            context.provider.check_capture(spec)
+        context.provider.check_capture(spec)
         plan.recipes[spec.kind] = recipe
 
 

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from concurrent.futures import Future
 from dataclasses import replace
 from functools import partial
-from typing import Protocol, Self, runtime_checkable
+from typing import Self
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.pool import run_in_background
@@ -19,7 +19,7 @@ from elasticluster.engine._accounting.stored import Certainty
 from elasticluster.engine._accounting.totals import get_rate
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import StartOptions
-from elasticluster.engine.events import Event, Listener, Phase, Warned
+from elasticluster.engine.events import Event, Phase, Warned
 from elasticluster.engine.home_server import find_server
 from elasticluster.engine.images.worker_builder import Builder
 from elasticluster.engine.images.worker_plan import (
@@ -32,24 +32,15 @@ from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.reconcile import bills_stopped, count_builders
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import list_builders
-from elasticluster.engine.ports import SetupJob
 from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.ssh_targets import gateway
 from elasticluster.engine.volumes.attach import attach_volumes
 from elasticluster.engine.worker_images import can_hand_over, delete_builders, is_ready
 from elasticluster.exceptions import CloudProviderError, ElastiClusterError
-from elasticluster.model import SET_UP, ClusterRecord, ImageBuild, Json, Report, SetupResult, Verdict
+from elasticluster.model import SET_UP, ClusterRecord, ImageBuild, Json, Report, Verdict
 from elasticluster.naming import name_builder
 
 _PRICE_TIMEOUT = 10  # seconds
-
-
-@runtime_checkable
-class HardwareAnnouncer(Protocol):
-    """An optional method of a setup provider whose schedulers describe workers before they exist."""
-
-    def announce_hardware(self, job: SetupJob, tell: Listener) -> SetupResult:
-        """Update only the controllers. ``job.kind_vars`` has what was ``measured`` on some kinds."""
 
 
 def preview_worker_images(operation: Operation, forecast: ClusterRecord, options: StartOptions) -> None:
@@ -241,7 +232,7 @@ class WorkerImages:
         """Give the schedulers the hardware of the kinds on which no worker has measured it."""
         operation, context = self._operation, self._operation.context
         known = {node.kind for node in operation.cluster.nodes if node.state in SET_UP}
-        if hardware.keys() <= known or not isinstance(setup := context.setup, HardwareAnnouncer):
+        if hardware.keys() <= known:
             return
 
         def tell(event: Event) -> None:
@@ -254,7 +245,7 @@ class WorkerImages:
                 kind: {**size, "measured": hardware.get(kind, {})} for kind, size in job.kind_vars.items()
             }
             volumes = attach_volumes(operation, find_server(operation.cluster, context))
-            result = setup.announce_hardware(replace(job, kind_vars=kinds, volumes=volumes), tell)
+            result = context.setup.announce_hardware(replace(job, kind_vars=kinds, volumes=volumes), tell)
             problem = (
                 "; ".join(f"{name}: {failure}" for name, failure in result.failures.items()) or result.error
             )

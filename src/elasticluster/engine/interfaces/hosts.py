@@ -63,12 +63,6 @@ class HostPlan:
 
 
 @runtime_checkable
-class FootprintSource(Protocol):
-    def list_footprints(self, cluster: ClusterRecord) -> Mapping[str, Footprint]:
-        """Return what setup changes on each node, by node name."""
-
-
-@runtime_checkable
 class HostProvider(Protocol):
     """A cloud provider that claims and releases existing hosts instead of creating and destroying them."""
 

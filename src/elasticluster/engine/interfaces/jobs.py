@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple, Protocol, runtime_checkable
+from typing import Any, NamedTuple
 
-from elasticluster.engine.interfaces.systems import Ask
-from elasticluster.model import ClusterRecord, Json
+from elasticluster.model import Json
 
 UNFINISHED = ("pending", "running", "interrupted", "unknown")
 """The states that a later report can still change."""
@@ -81,16 +80,6 @@ class JobReport:
     cursor: int | None = None
     missing: tuple[str, ...] = ()
     error: str = ""
-
-
-@runtime_checkable
-class JobSource(Protocol):
-    """A setup provider whose batch systems can report their jobs."""
-
-    def report_jobs(
-        self, cluster: ClusterRecord, ask: Ask, since: Mapping[str, int], seconds: float
-    ) -> Sequence[JobReport]:
-        """Query each batch system for up to `seconds`. `since` has a cursor by system name."""
 
 
 def parse_job(system: str, fields: Mapping[str, Json]) -> Job:

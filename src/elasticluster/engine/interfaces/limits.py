@@ -1,12 +1,8 @@
-"""Optional provider methods for prices and limits."""
+"""Types that describe how nodes are powered off at a limit."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Protocol, runtime_checkable
-
-from elasticluster.model import ClusterRecord, NodeSpec, Price
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,41 +56,3 @@ class PowerOffRules:
             kill_jobs=tuple(dict.fromkeys(self.kill_jobs + other.kill_jobs)),
             job_processes=tuple(dict.fromkeys(self.job_processes + other.job_processes)),
         )
-
-
-@runtime_checkable
-class PowerOffRuleSource(Protocol):
-    def list_power_off_rules(self, cluster: ClusterRecord) -> Mapping[str, PowerOffRules]:
-        """Return the rules for each node kind."""
-
-
-@runtime_checkable
-class PowerOffDescriber(Protocol):
-    def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
-        """Describe what happens when a node with this spec powers itself off. Makes no cloud API calls."""
-
-
-@runtime_checkable
-class PriceSource(Protocol):
-    def has_prices(self) -> bool:
-        """Return whether :meth:`get_price` may succeed, without calling the cloud."""
-
-    def get_price(self, spec: NodeSpec) -> Price | None:
-        """Return the highest possible hourly price for a node with this spec, or None if it is unknown."""
-
-
-@runtime_checkable
-class LocalDiskSource(Protocol):
-    def has_local_disks(self, spec: NodeSpec) -> bool:
-        """Return whether a node's flavor includes disks that are erased at power-off."""
-
-
-@runtime_checkable
-class PriceReviewer(Protocol):
-    def is_price_too_low(self, spec: NodeSpec, price: Price) -> bool:
-        """Return whether a stored price omits charges that lookups now include. Makes no API calls."""
-
-
-@runtime_checkable
-class ProbeSource(Protocol):
-    def list_activity_probes(self, cluster: ClusterRecord) -> Iterable[Probe]: ...

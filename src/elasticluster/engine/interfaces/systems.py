@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol, TypeAlias, runtime_checkable
+from typing import TypeAlias
 
 from elasticluster._util.remote import RemoteCommand
-from elasticluster.engine.interfaces.holds import HeldJob, HoldAction
-from elasticluster.model import ClusterRecord, Json
+from elasticluster.engine.interfaces.holds import HeldJob
+from elasticluster.model import Json
 
 SizeLookup: TypeAlias = Callable[[str], Mapping[str, Json] | None]
 """A function that returns what is known of a node kind's flavor, or None if the cluster lacks that kind."""
@@ -102,23 +101,6 @@ class StoredData:
     description: str
     nodes: tuple[str, ...]
     movable: bool = False
-
-
-@runtime_checkable
-class JobHolder(Protocol):
-    """A setup provider whose batch systems can hold interrupted jobs."""
-
-    def control_holds(
-        self, cluster: ClusterRecord, ask: Ask, action: HoldAction, jobs: Collection[HeldJob]
-    ) -> Sequence[HeldJob]:
-        """Run an action on each controller, and return the jobs that it has listed or released."""
-
-
-@runtime_checkable
-class EarlyStarter(Protocol):
-    """A setup provider that can start its tool before the nodes are reachable."""
-
-    def stand_by(self, cluster: ClusterRecord) -> AbstractContextManager[None]: ...
 
 
 def describe_data(found: Collection[StoredData], name: str) -> str:

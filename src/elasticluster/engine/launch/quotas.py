@@ -4,34 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Protocol, runtime_checkable
 
-from elasticluster.model import ClusterRecord, InstanceRequest, NodeSpec
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Quota:
-    """A limit on one type of resource.
-
-    Attributes:
-        name: the resource, as a plural noun.
-        limit: negative if there is none.
-        hint: how to raise the limit.
-        whose: what the limit applies to.
-    """
-
-    name: str
-    used: int
-    limit: int
-    hint: str
-    whose: str = "project"
-
-
-@runtime_checkable
-class QuotaProvider(Protocol):
-    def measure_quotas(self, specs: Sequence[NodeSpec]) -> Sequence[Mapping[Quota, int]]:
-        """Return for each spec how much one new node takes from each quota that can be read."""
+from elasticluster.engine.interfaces.quotas import Quota
+from elasticluster.engine.ports import CloudProvider
+from elasticluster.model import ClusterRecord, InstanceRequest
 
 
 def sum_demand(demands: Iterable[Mapping[Quota, int]], counts: Iterable[int]) -> Counter[Quota]:
@@ -43,7 +19,7 @@ def sum_demand(demands: Iterable[Mapping[Quota, int]], counts: Iterable[int]) ->
 
 
 def describe_quota_limits(
-    cluster: ClusterRecord, requests: Sequence[InstanceRequest], provider: QuotaProvider
+    cluster: ClusterRecord, requests: Sequence[InstanceRequest], provider: CloudProvider
 ) -> Iterator[str]:
     """Yield warnings about elastic kinds that cannot reach their maximum once `requests` are launched."""
     specs = [*(request.spec for request in requests), *(kind.spec for kind in cluster.elastic.values())]

@@ -6,22 +6,13 @@ fails, logins use the local ``/home``, and setup mounts the new server's.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
-from typing import Protocol, runtime_checkable
+from collections.abc import Collection
 
 from elasticluster.engine.limits.checks import find_home_server
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import StartPlan
-from elasticluster.engine.ports import CloudProvider
-from elasticluster.exceptions import CloudProviderError, UnsupportedError
 from elasticluster.model import InstanceState
 from elasticluster.naming import format_names
-
-
-@runtime_checkable
-class Rebooter(Protocol):
-    def reboot_instances(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-        """Reboot instances without their cooperation, keeping their disks; return errors by instance ID."""
 
 
 def find_survivors(operation: Operation, plan: StartPlan) -> tuple[str, ...]:
@@ -43,21 +34,10 @@ def reboot_survivors(operation: Operation, plan: StartPlan) -> Collection[str]:
     if not ids:
         return ()
     operation.warn(f"Rebooting {format_names([*ids])} to drop the old mount of /home. This ends their jobs.")
-    errors = _reboot(operation.context.provider, [*ids.values()])
+    errors = operation.context.provider.reboot_instances([*ids.values()])
     for name in (name for name, instance in ids.items() if instance in errors):
         operation.warn(
             f"Node {name} could not be rebooted: {errors[ids[name]].message} If it does not respond, reboot "
             f"instance {ids[name]} with the cloud's tools, and rerun this command."
         )
     return [name for name, instance in ids.items() if instance not in errors]
-
-
-def _reboot(provider: CloudProvider, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
-    if isinstance(provider, Rebooter):
-        return provider.reboot_instances(ids)
-    try:
-        errors = provider.pause_instances(ids)
-    except UnsupportedError as error:
-        return dict.fromkeys(ids, error)
-    stopped = [instance for instance in ids if instance not in errors]
-    return {**errors, **(provider.resume_instances(stopped) if stopped else {})}

@@ -11,11 +11,10 @@ from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine._accounting.prices import find_underpriced
 from elasticluster.engine._accounting.totals import find_unpriced_kinds
-from elasticluster.engine.interfaces.limits import LocalDiskSource, PowerOffDescriber, PowerOffEffect
 from elasticluster.engine.interfaces.systems import HOME, StoredData, describe_data
 from elasticluster.engine.limits.deadlines import MIN_SECONDS, has_limits
 from elasticluster.engine.operation import ask_home_server
-from elasticluster.engine.ports import SetupProvider
+from elasticluster.engine.ports import CloudProvider, SetupProvider
 from elasticluster.engine.ssh_targets import login_node
 from elasticluster.engine.storage.checks import describe_scratch_loss, erases_scratch
 from elasticluster.engine.volumes.attach import get_volume_specs
@@ -72,7 +71,7 @@ def describe_missing_prices(cluster: ClusterRecord) -> str:
     )
 
 
-def find_price_problems(cluster: ClusterRecord, provider: object) -> Iterator[str]:
+def find_price_problems(cluster: ClusterRecord, provider: CloudProvider) -> Iterator[str]:
     """Yield a problem if a cluster's budget relies on stored prices that are too low."""
     kinds = dict.fromkeys(spec.kind for spec in find_underpriced(cluster, provider))
     if kinds and cluster.limits.budget:
@@ -82,7 +81,9 @@ def find_price_problems(cluster: ClusterRecord, provider: object) -> Iterator[st
         )
 
 
-def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: SetupProvider | None) -> str:
+def describe_unsafe_power_off(
+    cluster: ClusterRecord, provider: CloudProvider, setup: SetupProvider | None
+) -> str:
     """Return the reason automatic power-off is unsafe for the cluster, or an empty string if it is safe."""
     obstacle = find_power_off_obstacle(cluster, provider, setup) if has_limits(cluster) else None
     if not obstacle:
@@ -92,11 +93,11 @@ def describe_unsafe_power_off(cluster: ClusterRecord, provider: object, setup: S
 
 
 def find_power_off_obstacle(
-    cluster: ClusterRecord, provider: object, setup: SetupProvider | None
+    cluster: ClusterRecord, provider: CloudProvider, setup: SetupProvider | None
 ) -> Obstacle | None:
     data = list_expected_data(cluster, setup)
     for node in cluster.nodes:
-        effect = get_power_off_effect(provider, node.spec)
+        effect = provider.describe_power_off(node.spec)
         if not effect.resumable:
             return Obstacle("this cloud provider cannot resume instances")
         if effect.loss and (held := describe_data(data, node.name)):
@@ -107,17 +108,17 @@ def find_power_off_obstacle(
     return None
 
 
-def is_lost_at_power_off(provider: object, spec: NodeSpec, paths: Collection[str]) -> bool:
+def is_lost_at_power_off(provider: CloudProvider, spec: NodeSpec, paths: Collection[str]) -> bool:
     """Return whether a pause would lose a node's unsaved data.
 
     That data is the pending uploads on its boot disk, and the results at `paths`.
     """
-    return bool(get_power_off_effect(provider, spec).loss or (paths and erases_scratch(provider)))
+    return bool(provider.describe_power_off(spec).loss or (paths and erases_scratch(provider)))
 
 
-def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
+def describe_effects(cluster: ClusterRecord, provider: CloudProvider) -> Iterator[str]:
     """Yield notices, shown before a start, about how automatic power-off affects jobs, data and billing."""
-    effects = {spec.kind: get_power_off_effect(provider, spec) for spec in cluster.specs}
+    effects = {spec.kind: provider.describe_power_off(spec) for spec in cluster.specs}
     yield _describe_triggers(cluster)
     yield from filter(None, dict.fromkeys(effect.billing for effect in effects.values()))
     yield from (f"Note: {problem}." for problem in find_price_problems(cluster, provider))
@@ -126,9 +127,8 @@ def describe_effects(cluster: ClusterRecord, provider: object) -> Iterator[str]:
         if not (cluster.limits.lifetime or cluster.limits.budget or cluster.timers.expires):
             return
     yield from describe_scratch_loss(cluster, provider)
-    if isinstance(provider, LocalDiskSource):
-        for kind in dict.fromkeys(spec.kind for spec in cluster.specs if provider.has_local_disks(spec)):
-            yield f"Power-off erases the built-in local disks of {kind} nodes, and any data on them."
+    for kind in dict.fromkeys(spec.kind for spec in cluster.specs if provider.has_local_disks(spec)):
+        yield f"Power-off erases the built-in local disks of {kind} nodes, and any data on them."
     for kind, effect in effects.items():
         if effect.loss:
             yield f"Local files on {kind} nodes can be lost: {effect.loss} at power-off."
@@ -148,7 +148,3 @@ def _describe_triggers(cluster: ClusterRecord) -> str:
     jobs = " Running jobs are terminated." if deadlines else ""
     when = " or ".join([*idle, *deadlines])
     return f"The cluster pauses {when}: its nodes power off and keep their data.{jobs}"
-
-
-def get_power_off_effect(provider: object, spec: NodeSpec) -> PowerOffEffect:
-    return provider.describe_power_off(spec) if isinstance(provider, PowerOffDescriber) else PowerOffEffect()

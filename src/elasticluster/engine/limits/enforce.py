@@ -12,7 +12,6 @@ from elasticluster._util.hints import CommandLine
 from elasticluster._util.money import format_amount
 from elasticluster._util.parsing import format_duration
 from elasticluster.engine._accounting import observe
-from elasticluster.engine._accounting.prices import has_prices
 from elasticluster.engine._accounting.totals import estimate_cost
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.events import Phase
@@ -227,7 +226,7 @@ def extend_lifetime(
 def _is_metered(operation: Operation) -> bool:
     cluster = operation.cluster
     limited = has_limits(cluster) or operation.lifetime or cluster.timers.coordinator
-    priced = cluster.limits.hourly_costs or cluster.ledger.meters or has_prices(operation.context.provider)
+    priced = cluster.limits.hourly_costs or cluster.ledger.meters or operation.context.provider.has_prices()
     return bool(limited or priced) and not operation.baking
 
 

@@ -1,25 +1,17 @@
-"""The documented import path of the optional provider methods for prices and limits."""
+"""The methods with which a cloud provider supplies prices for budgets."""
 
-from elasticluster.engine.interfaces.limits import (
-    LocalDiskSource,
-    PowerOffDescriber,
-    PowerOffEffect,
-    PowerOffRules,
-    PowerOffRuleSource,
-    PriceReviewer,
-    PriceSource,
-    Probe,
-    ProbeSource,
-)
+from __future__ import annotations
 
-__all__ = [
-    "LocalDiskSource",
-    "PowerOffDescriber",
-    "PowerOffEffect",
-    "PowerOffRuleSource",
-    "PowerOffRules",
-    "PriceReviewer",
-    "PriceSource",
-    "Probe",
-    "ProbeSource",
-]
+from typing import Protocol
+
+from elasticluster.model import NodeSpec, Price
+
+
+class PriceSource(Protocol):
+    """Every cloud provider has these methods, and by default knows no prices. Inheriting is optional."""
+
+    def has_prices(self) -> bool:
+        """Return whether :meth:`get_price` may succeed, without calling the cloud."""
+
+    def get_price(self, spec: NodeSpec) -> Price | None:
+        """Return the highest possible hourly price for a node with this spec, or None if it is unknown."""

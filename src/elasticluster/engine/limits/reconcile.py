@@ -9,7 +9,7 @@ from elasticluster.engine._accounting import observe
 from elasticluster.engine._accounting.prices import add_prices
 from elasticluster.engine._accounting.spans import BILLED, Sightings
 from elasticluster.engine._accounting.survey import Survey
-from elasticluster.engine.flavors import adopt_flavors, can_change_flavors
+from elasticluster.engine.flavors import adopt_flavors
 from elasticluster.engine.limits.pause import explain_stops, mark_paused
 from elasticluster.engine.operation import Context
 from elasticluster.engine.plan import list_builders
@@ -73,7 +73,7 @@ def _observe(
 ) -> Survey:
     survey = Survey(adopt_flavors(cluster, context.provider, listing), sightings, listing, now, adopted)
     flavors = {node.name: node.spec.flavor for node in cluster.nodes}
-    observe.log_listing(survey, flavors if can_change_flavors(context.provider) else {})
+    observe.log_listing(survey, flavors if context.provider.can_change_flavors() else {})
     survey.cluster = add_prices(survey.cluster, context.provider, survey.list_unpriced(), now)
     return survey
 

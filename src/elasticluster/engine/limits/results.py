@@ -9,12 +9,13 @@ from elasticluster._util.remote import build_script_argv
 from elasticluster.engine.interfaces.limits import Probe
 from elasticluster.engine.interfaces.systems import HOME
 from elasticluster.engine.limits.checks import is_lost_at_power_off
-from elasticluster.engine.storage.checks import erases_scratch, get_local_disks
+from elasticluster.engine.ports import CloudProvider
+from elasticluster.engine.storage.checks import erases_scratch
 from elasticluster.engine.storage.scratch import TEMPORARY, get_scratch, is_below, is_temporary
 from elasticluster.model import ClusterRecord, Json, NodeRecord
 
 
-def list_volatile_directories(cluster: ClusterRecord, provider: object, node: NodeRecord) -> list[str]:
+def list_volatile_directories(cluster: ClusterRecord, provider: CloudProvider, node: NodeRecord) -> list[str]:
     """Return the directories whose files the node may lose if it is powered off."""
     if is_lost_at_power_off(provider, node.spec, ()):
         return ["/"]
@@ -22,7 +23,7 @@ def list_volatile_directories(cluster: ClusterRecord, provider: object, node: No
     return [*TEMPORARY, scratch] if scratch and erases_scratch(provider) else [*TEMPORARY]
 
 
-def describe_volatile_storage(cluster: ClusterRecord, provider: object, node: NodeRecord) -> Json:
+def describe_volatile_storage(cluster: ClusterRecord, provider: CloudProvider, node: NodeRecord) -> Json:
     """Return where a node's monitor searches for files, or None; see ``_node/limits/volatile.py``."""
     if not cluster.limits.default_idle:
         return None
@@ -34,11 +35,11 @@ def describe_volatile_storage(cluster: ClusterRecord, provider: object, node: No
     return {
         "directories": [*TEMPORARY, "/"] if is_lost else [*TEMPORARY],
         "scratch": data,
-        "disk_models": [*get_local_disks(provider).models],
+        "disk_models": [*provider.local_disks.models],
     }
 
 
-def list_result_probes(cluster: ClusterRecord, provider: object, node: NodeRecord) -> list[Probe]:
+def list_result_probes(cluster: ClusterRecord, provider: CloudProvider, node: NodeRecord) -> list[Probe]:
     """Return the probe that keeps the default idle limit from erasing results on a node, if it needs one.
 
     An elastic worker's whole disk is at risk, because the autoscaler destroys a worker that has powered off.

@@ -14,7 +14,7 @@ from elasticluster._util.pool import run_all
 from elasticluster._util.remote import RemoteCommand, build_script_argv, compress_script, isolate
 from elasticluster._util.replies import decode_reply
 from elasticluster.engine._accounting.observe import NodeLog
-from elasticluster.engine.interfaces.limits import PowerOffRules, PowerOffRuleSource, Probe, ProbeSource
+from elasticluster.engine.interfaces.limits import PowerOffRules, Probe
 from elasticluster.engine.limits.deadlines import SERVER_DELAY, WORKER_DELAY, has_limits, list_deadlines
 from elasticluster.engine.limits.legacy_rules import UNDECLARED_RULES
 from elasticluster.engine.limits.results import describe_volatile_storage, list_result_probes
@@ -68,8 +68,8 @@ def install_timers(
     Idle detection is temporarily suspended to leave time for setup.
     """
     now, setup = context.wall_time(), context.setup
-    probes = [*setup.list_activity_probes(cluster)] if isinstance(setup, ProbeSource) else []
-    rules_by_kind = setup.list_power_off_rules(cluster) if isinstance(setup, PowerOffRuleSource) else {}
+    probes = [*setup.list_activity_probes(cluster)]
+    rules_by_kind = setup.list_power_off_rules(cluster)
     server_delay = _CONTAINER_SERVER_DELAY if context.provider.shares_kernel else SERVER_DELAY
     last = {*servers, cluster.timers.coordinator} if len(cluster.nodes) > 1 else set()
 

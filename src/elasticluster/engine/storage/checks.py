@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from elasticluster.engine.interfaces.storage import BucketAccessProvider, LocalDisks, ScratchProvider
-from elasticluster.exceptions import ConfigurationError, FlavorError, UnsupportedError
+from elasticluster.engine.interfaces.storage import LocalDisks
+from elasticluster.engine.ports import CloudProvider
+from elasticluster.exceptions import ConfigurationError, FlavorError
 from elasticluster.model import ClusterRecord, NodeSpec
 
 
-def check_storage(cluster: ClusterRecord, provider: object) -> None:
+def check_storage(cluster: ClusterRecord, provider: CloudProvider) -> None:
     """Raise an error unless every node, present or future, can have its kind's scratch space and buckets."""
     key = None if cluster.bake else cluster.backup and cluster.backup.key
-    if key and isinstance(provider, BucketAccessProvider) and provider.is_own_key(key.id):
+    if key and provider.is_own_key(key.id):
         raise ConfigurationError(
             "`backup_key_file` holds the credentials that manage your cloud, which must never reach a node.",
             hint="Create a key that can access only the bucket for the backups.",
@@ -29,38 +30,27 @@ def check_storage(cluster: ClusterRecord, provider: object) -> None:
             _check_access(cluster, spec, provider, section)
 
 
-def get_local_disks(provider: object) -> LocalDisks:
-    return provider.local_disks if isinstance(provider, ScratchProvider) else LocalDisks()
-
-
-def erases_scratch(provider: object) -> bool:
+def erases_scratch(provider: CloudProvider) -> bool:
     """Return whether scratch space is on disks that do not survive a shutdown."""
-    return get_local_disks(provider) != LocalDisks()
+    return provider.local_disks != LocalDisks()
 
 
-def describe_scratch_loss(cluster: ClusterRecord, provider: object) -> Iterator[str]:
+def describe_scratch_loss(cluster: ClusterRecord, provider: CloudProvider) -> Iterator[str]:
     """Yield a sentence for each node kind whose scratch space does not survive a shutdown."""
     for kind, storage in cluster.node_storage.items():
         if storage.scratch and erases_scratch(provider):
             yield f"Expect {storage.scratch} on {kind} nodes to be erased when they are shut down."
 
 
-def _check_scratch(spec: NodeSpec, provider: object, section: str) -> None:
+def _check_scratch(spec: NodeSpec, provider: CloudProvider, section: str) -> None:
     hint = f"To do without scratch space on these nodes, set `scratch=` in {section}."
-    if not isinstance(provider, ScratchProvider):
-        raise UnsupportedError(
-            f"`scratch` is not supported for {spec.kind} nodes: this provider cannot tell which disks are "
-            "ephemeral, so none is ever formatted.",
-            hint=hint,
-        )
     if reason := provider.explain_missing_disks(spec):
         raise FlavorError(f"`scratch` needs local disks on {spec.kind} nodes, but {reason}.", hint=hint)
 
 
-def _check_access(cluster: ClusterRecord, spec: NodeSpec, provider: object, section: str) -> None:
+def _check_access(cluster: ClusterRecord, spec: NodeSpec, provider: CloudProvider, section: str) -> None:
     storage = cluster.node_storage[spec.kind]
-    cloud = provider if isinstance(provider, BucketAccessProvider) else None
-    if storage.key and cloud and cloud.is_own_key(storage.key.id):
+    if storage.key and provider.is_own_key(storage.key.id):
         raise ConfigurationError(
             f"`bucket_key_file` of {spec.kind} nodes holds the credentials that manage your cloud, which "
             "must never reach a node.",
@@ -70,7 +60,7 @@ def _check_access(cluster: ClusterRecord, spec: NodeSpec, provider: object, sect
         if bucket.access == "public" or (storage.key and storage.key.service == bucket.service):
             continue
         is_native = not (storage.endpoint and bucket.service == "s3")
-        key = cloud.find_identity_key(spec, bucket.service) if cloud and is_native else None
+        key = provider.find_identity_key(spec, bucket.service) if is_native else None
         if not (key and key.is_set):
             choices = "`bucket_key_file`"
             if key:

@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import Any, Protocol, TypeVar
 
 from elasticluster._util.spelling import closest_match
-from elasticluster.engine.launch.quotas import Quota
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.exceptions import CloudProviderError, ImageError, QuotaError, UnsupportedError
 from elasticluster.model import Json, NodeSpec
 

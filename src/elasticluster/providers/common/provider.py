@@ -86,9 +86,6 @@ class CommonCloudProvider(AbstractCloudProvider):
     tags_instances = True
     host_key_patience = 15  # seconds; cloud-init prints host keys in its final stage, after SSH is up
 
-    listing_lag = 0.0
-    """Eventual-consistency window of listings, in seconds."""
-
     untagged = True
     """Whether the cloud may have untagged instances created by version 1.x."""
 
@@ -282,12 +279,6 @@ class CommonCloudProvider(AbstractCloudProvider):
 
     def remove_images(self, ids: Sequence[str]) -> Mapping[str, CloudProviderError]:
         return run_each(self._images.delete, ids) if self._images else {}
-
-    def check_capture(self, spec: NodeSpec) -> None:
-        """Raise :class:`UnsupportedError` if a node with this spec cannot be captured as an image."""
-
-    def check_boot(self, spec: NodeSpec) -> None:
-        """Raise :class:`FlavorError` or :class:`ImageError` if a node cannot boot its image."""
 
     @property
     def keeps_volumes(self) -> bool:  # type: ignore[override]

@@ -16,7 +16,6 @@ from elasticluster.engine.events import Listener
 from elasticluster.engine.evidence import WITHOUT_SUDO
 from elasticluster.engine.images.keys import is_cache_key
 from elasticluster.engine.interfaces.limits import PowerOffEffect
-from elasticluster.engine.interfaces.storage import LocalDisks
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.ports import Created
 from elasticluster.exceptions import CloudProviderError, ImageError, InstanceError, InstanceNotFoundError
@@ -99,7 +98,6 @@ class DockerProvider(CommonCloudProvider):
     polling_interval = 0.5
     delivers_host_keys = True
     shares_kernel = True
-    local_disks = LocalDisks()  # scratch space is a plain directory
     account_hint = "The account is the engine ID that `docker info` shows; check DOCKER_HOST."
     captures_instances = True
     untagged = False
@@ -205,7 +203,7 @@ class DockerProvider(CommonCloudProvider):
         return {**fields, **host} if fields else {}
 
     def explain_missing_disks(self, spec: NodeSpec) -> str:
-        return ""
+        return ""  # scratch space is a plain directory
 
     def describe_power_off(self, spec: NodeSpec) -> PowerOffEffect:
         return PowerOffEffect(billing="")

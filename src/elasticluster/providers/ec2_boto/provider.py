@@ -10,9 +10,9 @@ from typing import Any
 
 from elasticluster.engine.events import Listener
 from elasticluster.engine.interfaces.limits import PowerOffEffect
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.engine.interfaces.storage import IdentityKey, LocalDisks
 from elasticluster.engine.launch.create import build_cluster_tags
-from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.exceptions import (
     CapacityError,

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from elasticluster.engine.launch.quotas import Quota
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.model import Json
 from elasticluster.providers.common.markets import RESERVED
 from elasticluster.providers.ec2_boto.client import Cloud

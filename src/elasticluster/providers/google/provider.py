@@ -9,9 +9,9 @@ from typing import Any
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener
 from elasticluster.engine.interfaces.limits import PowerOffEffect
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.engine.interfaces.storage import IdentityKey, LocalDisks
 from elasticluster.engine.launch.create import build_cluster_tags
-from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.exceptions import CloudProviderError, InstanceError
 from elasticluster.model import (

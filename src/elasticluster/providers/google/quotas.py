@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from elasticluster.engine.launch.quotas import Quota
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.model import Json, NodeSpec
 from elasticluster.providers.common.keys import merge_settings, parse_string_list
 from elasticluster.providers.common.lookup import QUOTA_HINT

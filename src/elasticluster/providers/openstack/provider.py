@@ -11,9 +11,9 @@ from typing import Any
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Listener, Warned
 from elasticluster.engine.interfaces.limits import PowerOffEffect
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.engine.interfaces.storage import LocalDisks
 from elasticluster.engine.launch.create import build_cluster_tags
-from elasticluster.engine.launch.quotas import Quota
 from elasticluster.engine.ports import AutoscalerAccess
 from elasticluster.exceptions import (
     CloudProviderError,

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from elasticluster.engine.launch.quotas import Quota
+from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.exceptions import UnsupportedError
 from elasticluster.model import NodeSpec
 from elasticluster.providers.common.connection import Action
