@@ -19,7 +19,7 @@ from tests.support.local_runner import locate_local_agent
 
 import elasticluster
 from elasticluster import ClusterKeptWarning, Run
-from elasticluster.cluster._access import calls
+from elasticluster.cluster._access import transfers
 from elasticluster.cluster._access.copy import Copied
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._jobs.remote import Remote
@@ -86,7 +86,7 @@ def report_status(monkeypatch, *answers):
 
 def fail_download(cluster, monkeypatch, source, failure=ClusterError("no space left")):  # noqa: B008
     with monkeypatch.context() as patch:
-        patch.setattr(calls, "copy_files", Mock(side_effect=failure))
+        patch.setattr(transfers, "copy_files", Mock(side_effect=failure))
         with pytest.raises(type(failure)):
             cluster.download(source)
 
@@ -343,7 +343,7 @@ def test_context_manager_keeps_a_cluster_that_was_paused_inside_the_with_block(w
 
 @pytest.mark.parametrize("failure", [ClusterError("no space left"), KeyboardInterrupt()])
 def test_failed_download_pauses_cluster_even_if_error_is_caught(world, monkeypatch, failure):
-    monkeypatch.setattr(calls, "copy_files", Mock(return_value=Copied()))
+    monkeypatch.setattr(transfers, "copy_files", Mock(return_value=Copied()))
     with pytest.warns(ClusterKeptWarning, match="results.csv"), elasticluster.start("a") as cluster:
         fail_download(cluster, monkeypatch, "results.csv", failure)
         cluster.download("other.csv")
@@ -354,7 +354,7 @@ def test_failed_download_pauses_cluster_even_if_error_is_caught(world, monkeypat
 def test_context_manager_destroys_the_cluster_if_a_failed_download_is_retried_successfully(
     world, monkeypatch
 ):
-    monkeypatch.setattr(calls, "copy_files", Mock(return_value=Copied()))
+    monkeypatch.setattr(transfers, "copy_files", Mock(return_value=Copied()))
     with elasticluster.start("a") as cluster:
         fail_download(cluster, monkeypatch, ["a.csv", "b.csv"])
         cluster.download(Path("a.csv"), "elsewhere")

@@ -20,7 +20,7 @@ from tests.support.local_runner import locate_local_agent
 import elasticluster
 from elasticluster import ClusterKeptWarning
 from elasticluster.cluster import Autoscaler
-from elasticluster.cluster._access import calls
+from elasticluster.cluster._access import transfers
 from elasticluster.cluster._cleanup.losses import Jobs, find_losses, keep
 from elasticluster.cluster._core.handle import Handle, IfChanged, Wait
 from elasticluster.cluster._jobs.remote import Remote
@@ -120,7 +120,7 @@ def squeeze(text):
 
 
 def fail_download(world, cluster, source):
-    world._patch.setattr(calls, "copy_files", Mock(side_effect=ClusterError("no space left")))
+    world._patch.setattr(transfers, "copy_files", Mock(side_effect=ClusterError("no space left")))
     with pytest.raises(ClusterError):
         cluster.download(source)
 

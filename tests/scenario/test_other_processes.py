@@ -11,7 +11,7 @@ from tests.simulation.world import create_world
 
 import elasticluster
 from elasticluster import Cluster, ClusterKeptWarning, MemRepository, SqlRepository
-from elasticluster.cluster._access import calls
+from elasticluster.cluster._access import transfers
 from elasticluster.cluster._access.copy import Copied
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.exceptions import ClusterError
@@ -61,7 +61,7 @@ def test_with_block_of_a_copy_does_not_destroy_the_cluster(world):
 @pytest.mark.parametrize("repeated", [False, True])
 def test_failed_download_in_another_process_keeps_the_cluster_unless_repeated(world, where, repeated):
     copy_files = Mock(side_effect=ClusterError("no space left"), return_value=Copied())
-    world._patch.setattr(calls, "copy_files", copy_files)
+    world._patch.setattr(transfers, "copy_files", copy_files)
 
     def download(cluster):
         with pytest.raises(ClusterError):

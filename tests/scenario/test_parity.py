@@ -12,8 +12,8 @@ from tests.simulation.nodes import Nodes
 from tests.simulation.shortcuts import make_calls_in_order
 from tests.simulation.world import create_world
 
+from elasticluster._api.start import TemplateStart
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._workflows.start import Start
 from elasticluster.engine.configure import StartOptions
 from elasticluster.engine.events import Warned
 from elasticluster.exceptions import (
@@ -138,7 +138,7 @@ def update_and_grow(creator):
 
 
 def start(creator):
-    Start.from_template(creator, "a").run()
+    TemplateStart.from_template(creator, "a").run()
 
 
 def resize(*args, **options):
@@ -265,7 +265,7 @@ def test_local_checks_come_before_any_cloud_call(compare, command, program):
 
 def test_stray_ansible_argument_is_rejected_before_creating_instances(compare):
     def program(creator):
-        Start.from_template(creator, "a", options=StartOptions(extra_args=("stray",))).run()
+        TemplateStart.from_template(creator, "a", options=StartOptions(extra_args=("stray",))).run()
 
     outcome = compare(edited(before=()), "start a -- stray", program)
     assert (outcome.code, outcome.instances) == (2, {})
@@ -398,7 +398,7 @@ def test_start_rejected_by_a_quota_check_leaves_the_cluster_object_and_record_un
     world.ok("start a")
     world.config["cluster/a"] |= {"volumes": "data:10:/data", "start_timeout": 7}
     world._patch.setattr(MemoryProvider, "preflight", reject)
-    workflow = Start.from_template(world.creator(), "a")
+    workflow = TemplateStart.from_template(world.creator(), "a")
     before = workflow.cluster.record
     with pytest.raises(QuotaError):
         workflow.run()
@@ -407,7 +407,7 @@ def test_start_rejected_by_a_quota_check_leaves_the_cluster_object_and_record_un
 
 def test_planning_a_start_changes_neither_the_cluster_object_nor_the_stored_record(world):
     edited(start_timeout=7)(world)
-    workflow = Start.from_template(world.creator(), "a")
+    workflow = TemplateStart.from_template(world.creator(), "a")
     assert workflow.plan(dry_run=True).draft.record.start_timeout == 7
     assert workflow.cluster.start_timeout == world.records()["a"].start_timeout == 600
     assert not workflow.created

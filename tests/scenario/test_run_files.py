@@ -12,7 +12,7 @@ from tests.support.local_runner import locate_local_agent
 import elasticluster
 from elasticluster._node.files import copier
 from elasticluster.cluster import ClusterKeptWarning
-from elasticluster.cluster._access import calls
+from elasticluster.cluster._access import transfers
 from elasticluster.cluster._access.copy import Copied
 from elasticluster.cluster._jobs.remote import DisconnectedError, Remote
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
@@ -140,7 +140,7 @@ def test_unreadable_result_behind_a_link_keeps_the_cluster(world):
 
 def test_incomplete_download_keeps_the_cluster_of_a_with_block(world):
     world.ok("list")  # writes the configuration
-    world._patch.setattr(calls, "copy_files", Mock(return_value=Copied(is_exact=False)))
+    world._patch.setattr(transfers, "copy_files", Mock(return_value=Copied(is_exact=False)))
     with pytest.warns(ClusterKeptWarning, match="download of out"), elasticluster.start("a") as cluster:
         cluster.download("out")
     assert world.records()

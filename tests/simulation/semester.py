@@ -26,7 +26,7 @@ from tests.simulation.site import ROUND, STOPPED, TERMINATED, Site
 from tests.simulation.world import KILLED, print_event
 
 import elasticluster
-from elasticluster.cluster._access import calls
+from elasticluster.cluster._access import transfers
 from elasticluster.cluster._access.copy import Copied
 from elasticluster.exceptions import ClusterError
 from elasticluster.ssh.errors import UnreachableError
@@ -89,7 +89,7 @@ class Semester(LongLived, Sequence):
         self.fault_rate, self.crash_rate = self.random.choice([(0, 0), (0.3, 0.2), (0.7, 0), (0.2, 0.6)])
         self.has_volumes = "change_cluster" in self.turns and self.chance(0.5)  # and images, and a colleague
         self.desktop_config, self.desktop_cluster, self.count = None, "", 0
-        world._patch.setattr(calls, "copy_files", self._download)
+        world._patch.setattr(transfers, "copy_files", self._download)
 
     def set_up_account(self):
         if self.has_volumes:

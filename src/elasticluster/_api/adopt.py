@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from elasticluster import orphans
-from elasticluster.cluster._workflows.start import build_template_conflict
+from elasticluster._api.start import build_template_conflict
 from elasticluster.conf._creator import Creator
 from elasticluster.naming import printable
 

@@ -11,17 +11,17 @@ from functools import partial
 from pathlib import Path
 from typing import TypedDict, Unpack
 
+from elasticluster._api.start import TemplateStart
 from elasticluster._api.usage import find_usage, list_usage
 from elasticluster._keys.masking import redact_value
 from elasticluster._util.files import open_private
 from elasticluster._util.hints import use_options
 from elasticluster.cluster import Cluster
-from elasticluster.cluster._access.calls import StrPath
 from elasticluster.cluster._cleanup.with_block import suggest_next_steps
+from elasticluster.cluster._core.arguments import StrPath
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._core.progress import Progress, is_interactive, log_event
 from elasticluster.cluster._usage.report import Usage
-from elasticluster.cluster._workflows.start import Start
 from elasticluster.conf import Creator, make_creator
 from elasticluster.exceptions import ClusterNotFound, ElastiClusterError
 from elasticluster.repository._history import sync_history
@@ -80,7 +80,9 @@ def start(
         raise TypeError("Invalid overrides; expected values by key, such as {'lifetime': '2h'}.")
     session = Session(**options)
     with use_options(session.flags):
-        workflow = Start.from_template(session.open(), template, name, counts=nodes, overrides=overrides)
+        workflow = TemplateStart.from_template(
+            session.open(), template, name, counts=nodes, overrides=overrides
+        )
     cluster = session.attach(workflow.cluster)
     block = Handle.of(cluster).block
     block.created, block.reused, block.resumed = workflow.created, not workflow.created, cluster.record.paused
@@ -211,7 +213,7 @@ class Session:
         return cluster
 
 
-def _clean_up(workflow: Start, error: BaseException, *, destroy: bool) -> None:
+def _clean_up(workflow: TemplateStart, error: BaseException, *, destroy: bool) -> None:
     """Handle a failed start, which no ``with`` block will see, and note on `error` what is left."""
     cluster = workflow.cluster
     try:

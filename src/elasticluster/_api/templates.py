@@ -8,7 +8,7 @@ from pathlib import Path
 from elasticluster._api.clusters import Session
 from elasticluster._api.editing import TemplateEdit, open_in_editor, set_values, unset_values
 from elasticluster._util.hints import use_options
-from elasticluster.cluster._access.calls import StrPath
+from elasticluster.cluster._core.arguments import StrPath
 from elasticluster.config.assignments import list_assignments
 from elasticluster.config.default import DEFAULT_PATH
 

@@ -81,14 +81,14 @@ class Start(Command):
         mode.add_argument("--dry-run", action="store_true", help="Show the plan without changing anything.")
 
     def execute(self) -> int:
+        from elasticluster._api.start import TemplateStart
         from elasticluster.cluster._jobs.holds import review_held_jobs
-        from elasticluster.cluster._workflows import start
 
         params = self.params
         overrides = read_override_options(params)
         if params.adopt:
             self._adopt()
-        workflow = start.Start.from_template(
+        workflow = TemplateStart.from_template(
             self.creator, params.cluster, self._name, options=build_options(params), **overrides
         )
         confirm_flavor_changes(self, workflow)

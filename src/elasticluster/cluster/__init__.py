@@ -16,13 +16,13 @@
 """
 
 from elasticluster.cluster._access.backups import Backup, RestoreResult
-from elasticluster.cluster._access.calls import JobResult
 from elasticluster.cluster._access.guest_copy import GuestCopy
 from elasticluster.cluster._access.handout import Credentials, Handout
 from elasticluster.cluster._autoscaling.autoscaler import Autoscaler, ScalingStatus
 from elasticluster.cluster._cleanup.with_block import ClusterKeptWarning
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._core.node import Node
+from elasticluster.cluster._jobs.call import JobResult
 from elasticluster.cluster._run.run import Run, RunResult
 from elasticluster.engine.backups import BackupStatus
 from elasticluster.naming import NodeNamingPolicy

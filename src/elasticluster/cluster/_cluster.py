@@ -12,20 +12,21 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, Literal, Self, overload
+from typing import Any, Literal, Self, cast, overload
 
 from elasticluster._compat.mapping import DictAccessMixin, alias, forward
 from elasticluster._compat.signatures import DEFAULT_TIMEOUT, StartupTimeout, accept_legacy_order
 from elasticluster._keys.masking import drop_secrets
-from elasticluster.cluster._access import backups, calls, notifications
+from elasticluster.cluster._access import backups, notifications, transfers
 from elasticluster.cluster._access.backups import Backup, RestoreResult
-from elasticluster.cluster._access.calls import JobResult, StrPath
+from elasticluster.cluster._access.commands import build_request, run_command
 from elasticluster.cluster._access.guest_copy import GuestCopy
 from elasticluster.cluster._access.handout import Handout, fetch_handout
 from elasticluster.cluster._cleanup import with_block
 from elasticluster.cluster._core.arguments import (
     DEFAULT_KEY_NAME,
     DEFAULT_KEYS,
+    StrPath,
     build_spec,
     check_min_nodes,
     check_start_failure,
@@ -33,10 +34,10 @@ from elasticluster.cluster._core.arguments import (
     resolve_key_paths,
 )
 from elasticluster.cluster._core.draft import Draft
-from elasticluster.cluster._core.handle import DEFAULT_INTERVAL, Handle, Wait
+from elasticluster.cluster._core.handle import DEFAULT_INTERVAL, Handle, Owner, Wait
 from elasticluster.cluster._core.node import Node
 from elasticluster.cluster._core.providers import Providers, describe_provider
-from elasticluster.cluster._history.losses import log_status_losses
+from elasticluster.cluster._jobs.call import JobResult, run_job
 from elasticluster.cluster._jobs.holds import announce_held_jobs
 from elasticluster.cluster._repository import Repository
 from elasticluster.cluster._steps import steps
@@ -854,10 +855,10 @@ class Cluster(DictAccessMixin):
             OSError: `cwd` cannot be entered.
             ReadinessError: the node is paused or unreachable, so the command has not started.
         """
-        request = calls.build_request(
+        request = build_request(
             command, input, timeout, cwd, text=text, errors=errors, capture_output=capture_output
         )
-        return calls.run_command(self._handle, request, check=check, node=node)
+        return run_command(self._handle, request, check=check, node=node)
 
     def upload(
         self,
@@ -882,7 +883,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: the copy failed. Repeating it resumes it.
         """
-        calls.upload(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
+        transfers.upload(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
 
     def download(
         self,
@@ -898,7 +899,7 @@ class Cluster(DictAccessMixin):
         After a failure, or a warning that the copy may be incomplete, the end of a ``with`` block does not
         destroy the cluster, unless the same source has been downloaded since.
         """
-        calls.download(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
+        transfers.download(self._handle, source, destination, exclude=exclude, node=node, sudo=sudo)
 
     def upload_to_guests(
         self,
@@ -912,7 +913,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: there are no guests, or the copy failed for some. The others got their files.
         """
-        return calls.hand_out(self._handle, source, destination, exclude)
+        return transfers.hand_out(self._handle, source, destination, exclude)
 
     def download_from_guests(
         self,
@@ -926,7 +927,7 @@ class Cluster(DictAccessMixin):
         Raises:
             ElastiClusterError: no guest has such files, or the copy failed for some guests.
         """
-        return calls.collect(self._handle, source, destination, exclude)
+        return transfers.collect(self._handle, source, destination, exclude)
 
     def run(
         self,
@@ -959,9 +960,7 @@ class Cluster(DictAccessMixin):
             ElastiClusterError: the job could not be uploaded or followed, or its results not fetched.
         """
         files = {"upload": upload, "exclude": exclude, "results": results, "fetch": fetch}
-        return calls.run_job(
-            self._handle, script, args, allow_failed_jobs=allow_failed_jobs, keep=keep, **files
-        )
+        return run_job(self._handle, script, args, allow_failed_jobs=allow_failed_jobs, keep=keep, **files)
 
     def handout(self, *users: str) -> Handout:
         """Return the JupyterHub logins of some users, or of everyone but teachers and administrators."""
@@ -1018,9 +1017,7 @@ class Cluster(DictAccessMixin):
         """
         from elasticluster.cluster._workflows.status import check_cluster
 
-        status = check_cluster(self._handle)
-        log_status_losses(self._handle, status)
-        return status
+        return check_cluster(self._handle)
 
     def estimate_cost(self) -> Cost:
         """Estimate the hourly and total cost of the instances, without locking the cluster."""
@@ -1141,6 +1138,11 @@ class Cluster(DictAccessMixin):
     def __repr__(self) -> str:
         counts = ", ".join(f"{len(nodes)} {kind}" for kind, nodes in self.nodes.items())
         return f"<Cluster {self.name}: {counts or 'no nodes'}>"
+
+
+def as_cluster(owner: Owner) -> Cluster:
+    """Return the public object, which the lower layers know only by a part of its interface."""
+    return cast("Cluster", owner)
 
 
 def _warn_about_misspellings(extra: Collection[str]) -> None:

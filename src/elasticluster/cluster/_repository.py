@@ -2,10 +2,19 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
+import threading
+from collections import defaultdict
+from collections.abc import Iterator
 from typing import Any, Protocol
 
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.state.history import Histories
+
+_thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
+"""By storage location and cluster name."""
+os.register_at_fork(after_in_child=_thread_locks.clear)
 
 
 class Repository(Protocol):
@@ -27,3 +36,15 @@ class Repository(Protocol):
     def get(self, name: str) -> Any: ...
     def get_all(self) -> list[Any]: ...
     def delete(self, cluster: Any) -> None: ...
+
+
+@contextlib.contextmanager
+def lock_threads(repository: Repository, name: str, *, blocking: bool = True) -> Iterator[bool]:
+    """Exclude this process's other threads from a cluster, and yield whether that has succeeded."""
+    lock = _thread_locks[repository.place, name]
+    acquired = lock.acquire(blocking)
+    try:
+        yield acquired
+    finally:
+        if acquired:
+            lock.release()

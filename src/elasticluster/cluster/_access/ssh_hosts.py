@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._core.handle import Owner
 from elasticluster.engine.ssh_targets import build_ssh_targets
 from elasticluster.model import SshTarget
 
 
-def list_ssh_targets(cluster: Cluster) -> list[SshTarget]:
+def list_ssh_targets(cluster: Owner) -> list[SshTarget]:
     """Return a target for each node that has an address, with key paths that work from any directory."""
     nodes = [node for node in cluster.record.nodes if node.address]
     targets = build_ssh_targets(cluster.record, nodes, cluster.key_pair()) if nodes else []

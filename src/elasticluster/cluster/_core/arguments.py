@@ -8,10 +8,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from numbers import Real
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeAlias
 
 from elasticluster.exceptions import ConfigurationError, UsageError
 from elasticluster.model import NodeSpec
+
+StrPath: TypeAlias = str | os.PathLike[str]
 
 DEFAULT_KEY_NAME = "elasticluster-key"
 DEFAULT_KEYS = ("~/.ssh/id_rsa.pub", "~/.ssh/id_rsa")

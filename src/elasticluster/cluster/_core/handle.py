@@ -13,14 +13,14 @@ from pkgutil import resolve_name
 from typing import TYPE_CHECKING, Any, Protocol
 
 from elasticluster.cluster._core.block import Block
-from elasticluster.cluster._core.locks import Wait, acquire, lock_threads
+from elasticluster.cluster._core.locks import Wait, acquire
 from elasticluster.cluster._core.node import Node, NodeOwner
 from elasticluster.cluster._core.progress import log_event
 from elasticluster.cluster._core.providers import Providers
 from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._mirror.client import Mirror
 from elasticluster.cluster._mirror.link import MirroredStore
-from elasticluster.cluster._repository import Repository
+from elasticluster.cluster._repository import Repository, lock_threads
 from elasticluster.engine.events import Event, Listener, ignore
 from elasticluster.engine.operation import Context
 from elasticluster.engine.ports import ClusterStore, SetupProvider
@@ -69,6 +69,10 @@ class Owner(NodeOwner, Protocol):
 
     _handle: Handle
     polling_interval: float
+    listener: Listener
+    name: str
+    repository: Repository
+    template: str
 
     @property
     def cloud_access(self) -> ComponentRef: ...
@@ -78,6 +82,7 @@ class Owner(NodeOwner, Protocol):
     def setup_provider(self) -> AbstractSetupProvider: ...
     @property
     def can_be_set_up(self) -> bool: ...
+    def reload(self) -> None: ...
     def get_node_by_name(self, nodename: str) -> Node: ...
     def get_ssh_to_node(self, ssh_to: str | None = None) -> Node: ...
     def add_specified(self, spec: NodeSpec, count: int) -> list[str]: ...

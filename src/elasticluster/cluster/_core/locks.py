@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import os
-import threading
-from collections import defaultdict
 from collections.abc import Iterator
 from enum import Enum, auto
 
 from elasticluster._util.forks import ThreadLock
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._mirror.link import BRIEF_WAIT, Obstacle, find_link, hold_link
-from elasticluster.cluster._repository import Repository
+from elasticluster.cluster._repository import Repository, lock_threads
 from elasticluster.engine.events import Listener, Notice
 from elasticluster.engine.ports import ClusterStore
 from elasticluster.exceptions import ClusterLocked, StateError
@@ -26,12 +24,9 @@ _TIMEOUT = 3600  # seconds
 _guard = ThreadLock()
 _autoscaled: set[str] = set()
 """UUIDs of the clusters that this process autoscales. The store's locks only exclude other processes."""
-_thread_locks: defaultdict[tuple[str, str], threading.RLock] = defaultdict(threading.RLock)
-"""By storage location and cluster name."""
 _held: set[tuple[str, str]] = set()
 os.register_at_fork(after_in_child=_held.clear)
 os.register_at_fork(after_in_child=_autoscaled.clear)
-os.register_at_fork(after_in_child=_thread_locks.clear)
 
 
 class ScalingError(ClusterLocked):
@@ -81,18 +76,6 @@ def has_autoscaler(store: ClusterStore, cluster: ClusterRecord) -> bool:
             return cluster.uuid in _autoscaled
     except StateError as error:  # read-only storage cannot be locked, and has no autoscaler
         return isinstance(error, ClusterLocked)
-
-
-@contextlib.contextmanager
-def lock_threads(repository: Repository, name: str, *, blocking: bool = True) -> Iterator[bool]:
-    """Exclude this process's other threads from a cluster, and yield whether that has succeeded."""
-    lock = _thread_locks[repository.place, name]
-    acquired = lock.acquire(blocking)
-    try:
-        yield acquired
-    finally:
-        if acquired:
-            lock.release()
 
 
 @contextlib.contextmanager

@@ -108,9 +108,8 @@ class Node(DictAccessMixin):
         ssh_proxy_command: str = "",
         **extra: Any,
     ) -> None:
-        self._cluster: NodeOwner = resolve_name(
-            "elasticluster.cluster:Cluster"
-        )(  # its module imports this one
+        create_cluster = resolve_name("elasticluster.cluster:Cluster")  # see "Layers" in docs/architecture.md
+        self._cluster: NodeOwner = create_cluster(
             cluster_name,
             user_key_name,
             user_key_public,

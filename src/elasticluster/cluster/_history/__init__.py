@@ -1,1 +1,1 @@
-"""Write a cluster's history, and pack it for a bug report."""
+"""Write a cluster's history: its events, lost nodes and jobs."""

@@ -1,4 +1,4 @@
-"""The managed autoscaler, which ElastiCluster installs and runs as a service.
+"""What an operation does about a managed autoscaler.
 
 Operations call the functions below, which import the rest of this package only for a managed cluster.
 """
@@ -17,7 +17,6 @@ from elasticluster.model import ClusterRecord, Report, Verdict
 if TYPE_CHECKING:
     from elasticluster.cluster._core.draft import Draft
     from elasticluster.cluster._core.handle import Handle
-    from elasticluster.engine.configure import StartOptions
     from elasticluster.engine.operation import Context
 
 
@@ -53,11 +52,11 @@ def guard(context: Context) -> Context:
     return replace(context, before_setup=protect)
 
 
-def finish(handle: Handle, report: Report, options: StartOptions) -> Report:
+def finish(handle: Handle, report: Report, *, was_set_up: bool) -> Report:
     """Call :func:`reconcile` if a start or setup has left the cluster working; return the updated report."""
     if not handle.record.autoscaler:
         return report
-    if not options.configure:
+    if not was_set_up:
         renew(handle)
     elif report.verdict not in (Verdict.NOT_READY, Verdict.NOT_CONFIGURED):
         reconcile(handle)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Collection, Sequence
-from pkgutil import resolve_name
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._jobs.watcher import restart_watchers
 from elasticluster.engine.events import Notice, Warned, ignore
 from elasticluster.engine.holds import list_held_jobs, release_jobs
 from elasticluster.engine.interfaces.holds import HeldJob, describe_held_jobs, format_job_ids
@@ -55,9 +55,7 @@ def review_held_jobs(handle: Handle, *, releases: bool = False) -> list[str]:
         return []
     if not releases:
         return format_held_jobs(handle.name, jobs)
-    resolve_name("elasticluster.cluster._jobs.watcher:restart_watchers")(
-        handle.cluster
-    )  # it imports this module
+    restart_watchers(handle.cluster)
     return [f"Released {format_job_ids(released)}." if released else "There were no jobs to release."]
 
 

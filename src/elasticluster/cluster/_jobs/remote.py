@@ -16,8 +16,7 @@ from elasticluster._node.run import agent
 from elasticluster._node.run.progress import STATUS
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, ReplyError, decode_reply, flatten, reject_reply
-from elasticluster.cluster._cluster import Cluster
-from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._core.handle import Handle, Owner
 from elasticluster.cluster._jobs.replies import REPLIES
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.limits.results import list_volatile_directories
@@ -61,7 +60,7 @@ class Remote:
         while_stuck: called about once a second while a request is stuck.
     """
 
-    def __init__(self, cluster: Cluster, name: str) -> None:
+    def __init__(self, cluster: Owner, name: str) -> None:
         self._setup = Handle.of(cluster).load_setup()
         found = self._setup.find_job_script(cluster.record)
         if not found:

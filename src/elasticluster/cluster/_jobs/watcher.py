@@ -6,7 +6,7 @@ from pathlib import Path
 
 from elasticluster._node.limits.monitor import ENCODED_COMMAND
 from elasticluster._util.hints import CommandLine
-from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._core.handle import Owner
 from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._jobs.runs import read_runs
 from elasticluster.engine.events import Warned
@@ -23,7 +23,7 @@ def describe_watcher(cluster: ClusterRecord, run: RunRecord) -> dict[str, Json]:
     return args
 
 
-def restart_watchers(cluster: Cluster) -> None:
+def restart_watchers(cluster: Owner) -> None:
     """Start the watchers that a power-off has ended, because their runs' jobs may be about to run again."""
     for run in read_runs(cluster.repository.store, cluster.record):
         if run.phase == "job":

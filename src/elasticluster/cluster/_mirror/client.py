@@ -11,14 +11,13 @@ from typing import NamedTuple, Protocol
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.parsing import format_duration
-from elasticluster.cluster._core.locks import lock_threads
 from elasticluster.cluster._mirror import exchange
 from elasticluster.cluster._mirror.exchange import as_authoritative, get_frontend
 from elasticluster.cluster._mirror.history import copy_history, mark_final, read_progress
 from elasticluster.cluster._mirror.link import Link, Obstacle, find_link, open_session, read_record
 from elasticluster.cluster._mirror.session import BrokenError, DisconnectedError, RefusedError, Session
 from elasticluster.cluster._mirror.wake import Wake
-from elasticluster.cluster._repository import Repository
+from elasticluster.cluster._repository import Repository, lock_threads
 from elasticluster.engine._accounting.observe import note_gap
 from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.configure import StartOptions

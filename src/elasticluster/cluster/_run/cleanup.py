@@ -18,6 +18,7 @@ from elasticluster.cluster._cleanup.losses import (
     is_paused,
 )
 from elasticluster.cluster._cleanup.losses import keep as keep_cluster
+from elasticluster.cluster._cluster import as_cluster
 from elasticluster.cluster._jobs.replies import Cleaned
 from elasticluster.cluster._jobs.runs import list_runs, lock_unless_scaling, store_run
 from elasticluster.cluster._run.leftovers import check_leftovers
@@ -187,7 +188,7 @@ class Cleanup:
         if record.owns_cluster:
             state.tell(f"The cluster is still running. {format_stop_hint(handle.record)}")
         if handle.record.elastic and not (
-            is_managed(handle.record) or Autoscaler(state.remote.cluster).running
+            is_managed(handle.record) or Autoscaler(as_cluster(state.remote.cluster)).running
         ):
             state.tell(f"To remove idle workers: {CommandLine('autoscale', handle.name)}")
 

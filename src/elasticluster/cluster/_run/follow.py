@@ -13,7 +13,7 @@ from elasticluster._node.run.follow_on import POSSIBLE
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaling.autoscaler import INTERVAL, Autoscaler
-from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._cluster import Cluster, as_cluster
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._installation.control import read_service_status
 from elasticluster.cluster._jobs.remote import OUTAGE_TIMEOUT, Remote
@@ -108,7 +108,8 @@ class Follower:
     def keep_scaling(self) -> Iterator[contextlib.ExitStack]:
         """Scale the cluster while a request in the block is stuck. The stack holds the autoscaler's lock."""
         remote, outer = self._remote, self._remote.while_stuck
-        self._scaler = Autoscaler(remote.cluster, self._reload) if remote.cluster.record.elastic else None
+        cluster = as_cluster(remote.cluster)
+        self._scaler = Autoscaler(cluster, self._reload) if cluster.record.elastic else None
         self._next_round, self._controlling = 0.0, False
         with contextlib.ExitStack() as stack:
             stack.callback(setattr, remote, "while_stuck", outer)
@@ -293,7 +294,7 @@ class Follower:
     def _explain_shortage(self) -> str:
         """Return why the autoscaler adds no node for the queued jobs, or an empty string if it still may."""
         self._require_working_service()
-        plan = (self._scaler or Autoscaler(self._remote.cluster)).status().plan
+        plan = (self._scaler or Autoscaler(as_cluster(self._remote.cluster))).status().plan
         makes_room = plan.discard.keys() - plan.kept or plan.reopen
         if not plan.waiting or plan.expects_nodes(time.time()) or makes_room:
             return ""

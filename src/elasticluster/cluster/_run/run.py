@@ -15,7 +15,7 @@ from elasticluster._compat.mapping import forward
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaling.autoscaler import Autoscaler
-from elasticluster.cluster._cluster import Cluster
+from elasticluster.cluster._cluster import Cluster, as_cluster
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._jobs.runs import lock_run, select_run
 from elasticluster.cluster._jobs.watcher import describe_watcher
@@ -247,7 +247,7 @@ class Run:
     @property
     def cluster(self) -> Cluster:
         """The cluster that the job runs on."""
-        return self._state.remote.cluster
+        return as_cluster(self._state.remote.cluster)
 
     @cluster.setter
     def cluster(self, cluster: Cluster) -> None:

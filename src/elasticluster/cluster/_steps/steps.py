@@ -113,7 +113,7 @@ def bring_up(handle: Handle, options: StartOptions) -> Report:
     with operation(handle, "resume" if handle.record.paused else "start", options=options):
         context = hooks.guard(handle.context())
         report = _adopt_report(handle, start.start_cluster(handle.record, context, options), options)
-        report = hooks.finish(handle, report, options)
+        report = hooks.finish(handle, report, was_set_up=options.configure)
     Recorder(handle).prune()
     return report
 
@@ -123,7 +123,7 @@ def configure(handle: Handle, options: StartOptions) -> Report:
     with operation(handle, "setup", options=options):
         context = hooks.guard(handle.context())
         report = _adopt_report(handle, start.setup_cluster(handle.record, context, options), options)
-        return hooks.finish(handle, report, options)
+        return hooks.finish(handle, report, was_set_up=options.configure)
 
 
 def grow(handle: Handle, names: Collection[str], options: StartOptions) -> Report:

@@ -8,17 +8,21 @@ from dataclasses import dataclass, replace
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._access.backups import describe_failed_backup
 from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._history.losses import log_lost_nodes
 from elasticluster.cluster._installation.control import read_service_status
 from elasticluster.cluster._mirror.exchange import list_differences
 from elasticluster.cluster._mirror.link import open_session
 from elasticluster.cluster._mirror.session import quote
 from elasticluster.cluster._steps.working_files import WorkingFiles
 from elasticluster.engine._accounting.observe import note_gap
+from elasticluster.engine._accounting.spans import BILLED
+from elasticluster.engine.account import list_cluster_instances
 from elasticluster.engine.inspection.inventory import read_inventory
 from elasticluster.engine.inspection.summary import ClusterState
+from elasticluster.engine.limits.reconcile import reconcile
 from elasticluster.engine.status import Status, read_status
 from elasticluster.exceptions import ElastiClusterError
-from elasticluster.model import ClusterRecord
+from elasticluster.model import OUT_OF_USE, ClusterRecord
 
 _RETRIES = 2
 _RESTART_TIME = 3  # seconds
@@ -40,6 +44,13 @@ class View:
 
 
 def check_cluster(handle: Handle) -> Status:
+    """Return the live status, and log the dead nodes that it shows."""
+    status = _check_until_stable(handle)
+    _log_losses(handle, status)
+    return status
+
+
+def _check_until_stable(handle: Handle) -> Status:
     """Return the live status, checking again if the autoscaler on the frontend may have caused a fault.
 
     It can remove a worker after the record was read, and restart the controller when one joins or leaves.
@@ -58,6 +69,21 @@ def check_cluster(handle: Handle) -> Status:
     if _is_suspect(status) and not status.operation:
         return replace(status, changed_by=_find_other_client(handle))
     return status
+
+
+def _log_losses(handle: Handle, status: Status) -> None:
+    """Log the dead nodes that a status has found, after confirming that nothing has just removed them."""
+    suspects = (item for item in status.nodes if item.instance_state not in BILLED and item.node.host_keys)
+    if status.silent or status.operation or all(item.node.state in OUT_OF_USE for item in suspects):
+        return
+    with contextlib.suppress(ElastiClusterError):
+        context = handle.context()
+        listing = list_cluster_instances(status.cluster, context.provider, strict=True)
+        if not status.stale:
+            handle.mirror.refresh()
+        if record := handle.read():  # a removal is recorded first, so the listing must be the older one
+            record = reconcile(record, context, listing)
+            log_lost_nodes(handle.history, record, context, listing, stopping=False)
 
 
 def read_nodes(handle: Handle) -> View:

@@ -1,0 +1,92 @@
+"""Start a cluster from its template.
+
+A program that cannot prompt makes one call, which raises unless the cluster is ready::
+
+    workflow = TemplateStart.from_template(creator, "slurm", "demo", counts={"compute": 4})
+    workflow.cluster.listener = show_progress
+    report = workflow.run(change_hosts=False)
+
+A command takes the same steps one at a time::
+
+    print(workflow.report_edits().format())
+    plan = workflow.plan()
+    if plan.hosts:
+        confirm(plan.hosts.describe())
+    report = workflow.apply(plan)  # check `report.verdict`
+
+``workflow.created`` is whether the cluster is new, and ``workflow.log_path`` is the setup log. To start a
+cluster object that you already have, use ``Start(Handle.of(cluster))``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Self
+
+from elasticluster._util.hints import suggest_start
+from elasticluster.cluster._cluster import Cluster, as_cluster
+from elasticluster.cluster._core.handle import Handle
+from elasticluster.cluster._workflows.base import StartOptions
+from elasticluster.cluster._workflows.start import Start
+from elasticluster.conf import Creator
+from elasticluster.config.assignments import Changes
+from elasticluster.config.counts import check_node_counts
+from elasticluster.exceptions import ClusterConflict, ClusterNotFound
+
+
+class TemplateStart(Start):
+    """A start that finds or creates its cluster by name."""
+
+    @property
+    def cluster(self) -> Cluster:
+        return as_cluster(self.handle.cluster)
+
+    @classmethod
+    def from_template(
+        cls,
+        creator: Creator,
+        template: str,
+        name: str | None = None,
+        *,
+        counts: Mapping[str, int] | None = None,
+        overrides: Changes | None = None,
+        options: StartOptions | None = None,
+    ) -> Self:
+        """Return the workflow for the stored cluster `name`, or for a new one if there is none.
+
+        Args:
+            template: a template's name or, without `name`, that of a stored cluster.
+            name: defaults to `template`.
+            counts: overrides the template's node counts. For a stored cluster, only the floors of elastic
+                kinds may differ from its size.
+            overrides: values that replace the template's. A stored cluster keeps its other overrides,
+                except those that are empty here.
+
+        Raises:
+            ClusterConflict: the stored cluster uses another template.
+        """
+        name, counts = name or template, check_node_counts(counts or {})
+        try:
+            cluster = creator.load_cluster(name)
+        except ClusterNotFound:
+            cluster = None
+        if cluster is None:
+            cluster = creator.create_cluster(template, name, counts=counts, overrides=overrides)
+            return cls(Handle.of(cluster), options)
+        if template == name and template not in creator.configuration.template_names():
+            template = cluster.template
+        if cluster.template != template:
+            creator.configuration.template(template)  # the hint assumes that it exists
+            raise build_template_conflict(name, template, cluster.template)
+        workflow = cls(Handle.of(cluster), options)
+        workflow._counts = counts
+        workflow.override(overrides or ())
+        return workflow
+
+
+def build_template_conflict(name: str, template: str, existing: str, *options: str) -> ClusterConflict:
+    return ClusterConflict(
+        f"Cluster '{name}' already exists and uses template '{existing}'.",
+        hint=f"To continue it: {suggest_start(existing, name, *options)}\n"
+        f"To start a new cluster, choose another name: {suggest_start(template, 'NAME')}",
+    )
