@@ -13,7 +13,7 @@ from elasticluster.cluster import Autoscaler
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import QuotaError
 from elasticluster.model import InstanceState
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state import codec
 
 URL = f"http://127.0.0.1:9/hooks/{TOKEN}"
@@ -67,7 +67,7 @@ def commands(world):
     """Record the commands that would run on nodes."""
     seen = []
     world._patch.setattr(
-        ParamikoProber, "output", lambda _self, _target, command, _seconds: seen.append(command) or ""
+        SshProber, "output", lambda _self, _target, command, _seconds: seen.append(command) or ""
     )
     return seen
 

@@ -10,7 +10,7 @@ from tests.simulation.world import create_world
 from elasticluster.config.template import with_default_idle
 from elasticluster.engine.interfaces.limits import PowerOffEffect
 from elasticluster.model import Limits
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def world(tmp_path, monkeypatch):
 
     with create_world("fake", tmp_path) as world, monkeypatch.context() as patch:
         world.monitors, world.postponed = {}, ""
-        patch.setattr(ParamikoProber, "output", receive)
+        patch.setattr(SshProber, "output", receive)
         yield world
 
 

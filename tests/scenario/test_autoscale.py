@@ -29,7 +29,7 @@ from elasticluster.playbooks.software.roles.jupyterhub.files.elasticluster_hub i
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand
 from elasticluster.setup.settings import PLAYBOOKS
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 pytestmark = pytest.mark.integration
 
@@ -256,7 +256,7 @@ def test_unresponsive_busy_worker_is_removed_only_if_ssh_also_fails(elastic, pat
     elastic.run_rounds(3, 300)
     assert len(elastic.workers) == 2
     network = FakeNetwork(deaf={"compute001": Failure(layer=Layer.TIMED_OUT, message="timed out")})
-    patch.setattr(ParamikoProber, "probe", network.probe)
+    patch.setattr(SshProber, "probe", network.probe)
     elastic.run_rounds(2, 200)
     assert len(elastic.workers) == 2
     elastic.run_rounds(1, 200)
@@ -369,7 +369,7 @@ def test_unrunnable_jobs_are_reported_and_launch_no_nodes(world, elastic):
 @pytest.mark.parametrize(("cpus", "keeps_awake"), [(1, True), (64, False)])
 def test_only_runnable_jobs_prevent_an_idle_pause(elastic, patch, cpus, keeps_awake):
     commands = []
-    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
+    patch.setattr(SshProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
     elastic.scheduler.submit(cpus=cpus)
     elastic.run_rounds()
     assert any(str(HEARTBEAT) in command for command in commands) == keeps_awake
@@ -379,7 +379,7 @@ def test_queued_job_no_longer_prevents_an_idle_pause_if_launches_keep_failing(el
     elastic.run_jobs(3)
     elastic.scheduler.submit()
     commands = []
-    patch.setattr(ParamikoProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
+    patch.setattr(SshProber, "output", lambda *args: commands.append(" ".join(args[2].argv)) or "")
     for rounds, keeps_awake in ((2, True), (10, False)):
         elastic.run_rounds(rounds, 601)
         commands.clear()
@@ -458,7 +458,7 @@ def test_autoscaler_changes_no_nodes_while_cloud_or_scheduler_queries_fail(world
     before = elastic.record, elastic.instances
     faults = {
         "credentials": (MemoryProvider, "list_instances", raiser(CredentialsError("expired"))),
-        "firewall": (ParamikoProber, "output", raiser(ReadinessError("timed out"))),
+        "firewall": (SshProber, "output", raiser(ReadinessError("timed out"))),
         "truncated": (elastic.scheduler, "mangle", lambda text: text[:-9]),
         "no jobs key": (elastic.scheduler, "mangle", lambda text: text.replace("jobs", "queue")),
         "wrong type": (elastic.scheduler, "mangle", lambda text: text.replace("false", "null")),
@@ -836,7 +836,7 @@ def node_shell(tmp_path, patch):
             "elasticluster.setup.status.run_script",
             lambda *args, **kwargs: '{"nodes": {}, "jobs": [{"id": "1"}]}',
         )
-        patch.setattr(ParamikoProber, "output", output)
+        patch.setattr(SshProber, "output", output)
         return run
 
     return install
@@ -900,7 +900,7 @@ def test_idle_pause_causes_an_autoscaler_warning_only_if_the_shutdown_does_not_f
     (limits / "stopped").touch()
     patch.setattr("elasticluster.setup.status.run_script", raiser(ReadinessError("the scheduler is down")))
     elastic.run_rounds()
-    patch.setattr(ParamikoProber, "output", raiser(ReadinessError("connection refused")))
+    patch.setattr(SshProber, "output", raiser(ReadinessError("connection refused")))
     elastic.run_rounds(2)
     assert [isinstance(event, Warned) for event in elastic.events] == [False]
     elastic.run_rounds(seconds=600)  # the shutdown has failed

@@ -14,7 +14,7 @@ from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.discovery import Discovery
 from elasticluster.providers.common.errors import MissingSettingError
 from elasticluster.providers.docker import DockerProvider
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 CLOUD_KEYS = (Key("site", "str", required=True),)
 
@@ -140,7 +140,7 @@ def test_ssh_timeout_shows_a_firewall_hint_only_if_the_provider_defines_that_hin
     world.ok("start a")
     timeout = ProbeResult(failure=Failure(layer=Layer.LOGIN, message="timed out"))
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(ParamikoProber, "probe", lambda _, targets: {t.name: timeout for t in targets})
+        patch.setattr(SshProber, "probe", lambda _, targets: {t.name: timeout for t in targets})
         output = world.run("status a").output
     assert ("firewall" in output, "Check {allowed} in [cloud/test]" in output) == (declared, declared)
 

@@ -33,7 +33,7 @@ from elasticluster.engine.wait import SystemClock
 from elasticluster.exceptions import ClusterError, InstanceError, InstanceNotFoundError, ReadinessError
 from elasticluster.model import Failure, InstanceState, Layer, NodeState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
@@ -83,7 +83,7 @@ def scratch(world):
     world._patch.setattr(MemoryProvider, "explain_missing_disks", lambda *_: "", raising=False)
     world.config["cluster/a"]["scratch"] = "/scratch"
     world.creator()
-    holders, output = {"compute001"}, ParamikoProber.output
+    holders, output = {"compute001"}, SshProber.output
 
     def answer(target, command, seconds):
         words = command.argv
@@ -93,7 +93,7 @@ def scratch(world):
         found = [path for path in paths if path.startswith("/scratch") or path == "link"]
         return json.dumps({"paths": found if target.name in holders else []})
 
-    world._patch.setattr(ParamikoProber, "output", staticmethod(answer))
+    world._patch.setattr(SshProber, "output", staticmethod(answer))
     return holders
 
 
@@ -131,7 +131,7 @@ def fail_fetch(world):
 
 def make_unreachable(world, name):
     network = FakeNetwork(deaf={name: Failure(layer=Layer.TIMED_OUT, message="no answer")})
-    world._patch.setattr(ParamikoProber, "probe", staticmethod(network.probe))
+    world._patch.setattr(SshProber, "probe", staticmethod(network.probe))
 
 
 # run

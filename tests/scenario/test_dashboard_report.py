@@ -13,7 +13,7 @@ from elasticluster.cluster._autoscaling import dashboard
 from elasticluster.conf import make_creator
 from elasticluster.engine.events import Warned
 from elasticluster.exceptions import ReadinessError
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state.history import LogEvent
 
 
@@ -86,7 +86,7 @@ def test_failure_to_update_the_dashboard_is_logged_once(world, autoscaler, monke
 
     attempts, events = [], []
     monkeypatch.setattr(dashboard, "FILE", f"{tmp_path}/missing/report.json")
-    world._patch.setattr(ParamikoProber, "output", run_script)
+    world._patch.setattr(SshProber, "output", run_script)
     autoscaler.cluster.listener = events.append
     with autoscaler:
         wait_for(lambda: autoscaler.step() and len(attempts) > 3)

@@ -14,7 +14,7 @@ from tests.support.providers.clouds_under_test import params
 from elasticluster.engine.flavors import restore_flavor
 from elasticluster.exceptions import InstanceNotFoundError
 from elasticluster.model import Failure, InstanceState, Layer, ProbeResult
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 HOUR = 3600
 MANAGED = {"compute_nodes_max": 3, "autoscaler": "managed"}
@@ -124,7 +124,7 @@ def test_old_flavor_is_restored_if_the_new_one_cannot_start(site, monkeypatch, k
         site.sold_out = {"large"}
     else:
         site.frontends.unreachable = Unreachable()
-        monkeypatch.setattr(ParamikoProber, "probe", probe)
+        monkeypatch.setattr(SshProber, "probe", probe)
     result = world.run("resume a --yes")
     assert result.code == 3, result.output
     assert "Restoring flavor small" in result.output

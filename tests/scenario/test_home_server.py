@@ -12,7 +12,7 @@ from elasticluster.engine import resize
 from elasticluster.exceptions import ClusterError
 from elasticluster.model import Failure, Layer
 from elasticluster.providers import ansible_provider
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 EXPRESSION = "{{ groups['slurm_worker'][0] }}"
 NEEDS_ANSIBLE = "{{ ansible_play_hosts[1] }}"
@@ -312,7 +312,7 @@ def start_without_first_worker(world, monkeypatch):
     world.config["cluster/a"] |= {"compute_nodes": 3, "compute_nodes_min": 1}
     world.config["setup/test"]["global_var_common_home_server"] = EXPRESSION
     with monkeypatch.context() as patch:
-        patch.setattr(ParamikoProber, "probe", staticmethod(probe))
+        patch.setattr(SshProber, "probe", staticmethod(probe))
         world.run("start a")
 
 

@@ -12,7 +12,7 @@ from elasticluster.engine.interfaces.limits import PowerOffEffect
 from elasticluster.model import Failure, Layer, ProbeResult
 from elasticluster.providers.capabilities import Capabilities
 from elasticluster.providers.common.discovery import Discovery
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 
 class BilledDiscovery(Discovery):
@@ -103,7 +103,7 @@ def test_instances_of_a_failed_start_have_a_timer(world, monkeypatch):
     init(world, "--set start_timeout=1")
     with monkeypatch.context() as patch:
         patch.setattr(MemoryService, "make", record)
-        patch.setattr(ParamikoProber, "probe", refuse)
+        patch.setattr(SshProber, "probe", refuse)
         assert world.run("start lab").code
     assert [bool(re.search(r"^\d+ idle", script, re.MULTILINE)) for script in scripts] == [True, True]
 

@@ -13,7 +13,7 @@ from tests.simulation.world import KILLED, Killed, create_world
 from elasticluster.cluster._mirror.session import Session
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import InstanceState, NodeState
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state import codec, server
 from elasticluster.state.history import History
 
@@ -28,7 +28,7 @@ class Site(Managed):
         super().__init__(world)
         self.ok, self.run, self.patch = world.ok, world.run, world._patch
         self.bill, self.consoles, self.powered_off, self._elapsed = 0, {}, "", 0
-        make, set_state, output = MemoryService.make, MemoryService.set_state, ParamikoProber.output
+        make, set_state, output = MemoryService.make, MemoryService.set_state, SshProber.output
 
         def stamp(machine):
             self.cloud.machines[machine.id] = replace(machine, started_at=self.now)
@@ -47,7 +47,7 @@ class Site(Managed):
         self.patch.setattr(MemoryService, "make", lambda *args: [*map(stamp, make(*args))])
         self.patch.setattr(MemoryService, "set_state", switch)
         self.patch.setattr(MemoryProvider, "console_output", lambda _, key: self.consoles.get(key, ""))
-        self.patch.setattr(ParamikoProber, "output", answer)
+        self.patch.setattr(SshProber, "output", answer)
 
     @property
     def now(self):

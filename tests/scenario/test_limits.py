@@ -17,7 +17,7 @@ from elasticluster.cluster._core.handle import Handle
 from elasticluster.conf import make_creator
 from elasticluster.exceptions import ConfigurationError, InstanceError, LimitError, ReadinessError, UsageError
 from elasticluster.model import InstanceState, Limits, Price
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 HOUR = 3600
 
@@ -47,7 +47,7 @@ class Site:
         patch.setattr(Handle, "context", lambda *a: replace(make_context(*a), wall_time=lambda: self.now))
         patch.setattr(MemoryService, "make", record_creation)
         patch.setattr(MemoryProvider, "console_output", lambda *_: self.console)
-        patch.setattr(ParamikoProber, "output", self._receive)
+        patch.setattr(SshProber, "output", self._receive)
 
     def _receive(self, target, command, seconds):
         if target.name in self.unreachable:

@@ -20,7 +20,7 @@ from elasticluster.engine import evidence
 from elasticluster.exceptions import ClusterNotFound
 from elasticluster.model import InstanceState
 from elasticluster.repository import AbstractClusterRepository
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state import history
 
 
@@ -71,7 +71,7 @@ def test_lost_node_is_logged_when_it_is_replaced(world):
 def test_logs_saved_during_rollback_have_no_secrets_or_escape_sequences(world, tmp_path):
     world.config["setup/test"] |= {"global_var_db_password": "correct-horse"}
     journal = "marker \x1b[2J correct-horse https://me:battery@host\n-----BEGIN KEY-----\nstaple\n"
-    world._patch.setattr(ParamikoProber, "output", lambda *_: journal)
+    world._patch.setattr(SshProber, "output", lambda *_: journal)
     world.nodes.broken = {"compute001"}
     assert world.run("start a --on-failure stop").code == 4
     assert not world.records()
@@ -114,7 +114,7 @@ def test_commands_succeed_if_log_disk_is_full(world):
 def test_escaped_secret_is_masked(world, escape):
     value = "corr\\ect'h\"örse battery"
     world.config["setup/test"] |= {"global_var_db_password": value}
-    world._patch.setattr(ParamikoProber, "output", lambda *_: f"marker {escape(value)}")
+    world._patch.setattr(SshProber, "output", lambda *_: f"marker {escape(value)}")
     world.nodes.broken = {"compute001"}
     world.run("start a --on-failure stop")
     shown = world.ok("logs a --node compute001")

@@ -11,7 +11,7 @@ from tests.simulation.world import create_world
 from elasticluster._node.limits import monitor
 from elasticluster.engine.limits import timers
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 SERVICE = """\
 class: batch
@@ -99,7 +99,7 @@ def start(world):
         return ""
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(ParamikoProber, "output", receive)
+        patch.setattr(SshProber, "output", receive)
         world.ok("start a")
     return [Node(world.directory / name, received[name]) for name in ("frontend001", "compute001")]
 

@@ -20,7 +20,7 @@ from elasticluster.engine.events import Warned
 from elasticluster.exceptions import ClusterError, ReadinessError, UsageError
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.ssh import copy
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux")]
 
@@ -67,8 +67,8 @@ def world(tmp_path, monkeypatch, worker):
     Path("job.py").write_text(SCHEDULER)
     Path("job.sh").write_text(f"echo 42 >{worker.disk}/result; ln -s {worker.mount}/result out\n")
     with create_world("fake", tmp_path) as world:
-        output, script = ParamikoProber.output, ("frontend001", tmp_path / "job.py")
-        world._patch.setattr(ParamikoProber, "output", staticmethod(answer))
+        output, script = SshProber.output, ("frontend001", tmp_path / "job.py")
+        world._patch.setattr(SshProber, "output", staticmethod(answer))
         world._patch.setattr(Remote, "_locate", locate_local_agent())
         world._patch.setattr(AnsibleSetupProvider, "find_job_script", lambda *_: script)
         world._patch.setattr("elasticluster.engine.storage.scratch.TEMPORARY", (str(worker.mount),))

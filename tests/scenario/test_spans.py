@@ -12,7 +12,7 @@ from tests.simulation.site import RUNNING, STOPPED, TERMINATED, Site, SiteProvid
 from tests.simulation.world import KILLED, Killed, create_world
 from tests.support.flushes import write_key
 
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 HOUR = 3600
 FRONTEND, WORKER = "toy-1", "toy-2"
@@ -267,14 +267,14 @@ def test_stop_reaches_a_private_worker_that_was_started_in_the_console(lab):
     lab.switch(RUNNING)
     lab.cloud.machines[FRONTEND] = replace(lab.cloud.machines[FRONTEND], public_ip="127.0.0.8")
     lab.cloud.machines[WORKER] = replace(lab.cloud.machines[WORKER], public_ip=None, private_ip="127.0.0.9")
-    gateways, output = [], ParamikoProber.output
+    gateways, output = [], SshProber.output
 
     def record_gateway(_prober, target, command, seconds):
         if target.instance_id == WORKER:
             gateways.append(target.via and target.via.instance_id)
         return output(target, command, seconds)
 
-    lab.patch.setattr(ParamikoProber, "output", record_gateway)
+    lab.patch.setattr(SshProber, "output", record_gateway)
     lab.ok("stop a --yes")
     assert {*gateways} == {FRONTEND}
 

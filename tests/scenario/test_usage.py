@@ -23,7 +23,7 @@ from elasticluster.cluster._usage import collect
 from elasticluster.exceptions import CloudProviderError, ClusterNotFound, ReadinessError
 from elasticluster.model import InstanceState
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state import history
 
 HOUR = 3600
@@ -266,7 +266,7 @@ def test_stop_command_succeeds_even_if_collecting_usage_data_fails(world, monkey
             patch.setattr(history, "write_private", fail)
         else:
             patch.setattr(collect, "STOP_TIMEOUT", 0.5 if fault == "silent" else 60)
-            patch.setattr(ParamikoProber, "output", answer)
+            patch.setattr(SshProber, "output", answer)
         try:
             output = world.ok("stop a -y")
         finally:
@@ -445,7 +445,7 @@ def test_query_during_shutdown_does_not_overwrite_the_final_job_history(world, m
         raise ReadinessError("connection reset")
 
     with monkeypatch.context() as patch:
-        patch.setattr(ParamikoProber, "output", lose_connection)
+        patch.setattr(SshProber, "output", lose_connection)
         read(world)
     usage = read(world)
     assert (list_states(usage), usage["missing"]) == ([("1", "completed"), ("2", "interrupted")], [])

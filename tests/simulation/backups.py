@@ -20,7 +20,7 @@ from elasticluster._node.backup.repository import BackupError, Settings, Snapsho
 from elasticluster.engine.backups import PROGRAM
 from elasticluster.setup.backups import build_node_settings
 from elasticluster.ssh.errors import CommandFailedError
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 TURNS = ["rely_on_backups"]
@@ -99,7 +99,7 @@ class Servers:
         self.bucket, self.sent, self.restores = Bucket(), [], []
         self._world, self._instance, self.restored = world, None, 1
         self.histories = defaultdict(lambda: schedule.History(installed=time.time()))
-        patch, output = world._patch, ParamikoProber.output
+        patch, output = world._patch, SshProber.output
         for module in (main, schedule):
             patch.setattr(
                 module, "open_repository", lambda settings: self.bucket.open(settings, self._instance)
@@ -125,7 +125,7 @@ class Servers:
                 return "" if target.instance_id in self.bucket.saved else "/home/ada/notes\n"
             return json.dumps(self._answer(target, command)) if PROGRAM in command.argv else reply
 
-        patch.setattr(ParamikoProber, "output", answer)
+        patch.setattr(SshProber, "output", answer)
         patch.setattr(Runner, "output", answer)
 
     def configure(self, template="a"):

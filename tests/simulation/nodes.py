@@ -17,7 +17,7 @@ from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.setup import demand, holds, runner, usage
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 ZEROS, RANDOM, RAW_DATA, EXT4 = "zeros", "random bytes", "raw data", "ext4"
@@ -76,8 +76,8 @@ class Nodes:
             patch.setattr(demand, name, self._simulate_script(getattr(demand, name), Scheduler.run_script))
         patch.setattr(usage, "report_jobs", self._simulate_script(usage.report_jobs, Scheduler.report_usage))
         patch.setattr(holds, "control_holds", self._simulate_holds(holds.control_holds))
-        patch.setattr(ParamikoProber, "probe", staticmethod(probe))
-        patch.setattr(ParamikoProber, "output", self.output)
+        patch.setattr(SshProber, "probe", staticmethod(probe))
+        patch.setattr(SshProber, "output", self.output)
         for name in ("setup", "bake", "busy", "find_refusals", "leave", "status"):
             patch.setattr(AnsibleSetupProvider, name, getattr(self, name))
         patch.setattr(AnsibleSetupProvider, "stand_by", lambda *_: contextlib.nullcontext())

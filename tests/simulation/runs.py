@@ -16,7 +16,7 @@ from tests.simulation.data import HOME, JOB, SCRATCH, TEMPORARY, UPLOAD
 from elasticluster._node.run import agent
 from elasticluster.cluster._jobs.remote import DisconnectedError, Remote
 from elasticluster.exceptions import ClusterError
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 MAX_POLLS = 8  # of a queued job; then the scheduler reports that it cannot start
 BEHAVIORS = [
@@ -75,8 +75,8 @@ class Runs:
         patch.setattr(agent, "run", functools.partial(self._run_program, agent.run))
         patch.setattr(agent, "read_login_environment", dict)
         patch.setattr(agent, "WAIT_SECONDS", 0)
-        search = functools.partial(self._search_tmp, ParamikoProber.output)
-        patch.setattr(ParamikoProber, "output", staticmethod(search))
+        search = functools.partial(self._search_tmp, SshProber.output)
+        patch.setattr(SshProber, "output", staticmethod(search))
 
     def _search_tmp(self, output, target, command, seconds):
         """Add the results in /tmp to the site's answer, if the command searches a node's disks."""

@@ -26,7 +26,7 @@ from elasticluster.exceptions import ReadinessError, SetupProviderError
 from elasticluster.model import Failure, InstanceState, Layer, Price, ProbeResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.providers.common.errors import NoAnswerError
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 PRICES = {"small": 1.0, "large": 3.0}
@@ -310,8 +310,8 @@ class Site:
 
     def _patch_nodes(self, patch):
         patch.setattr(self.nodes, "is_up", self.is_running)
-        patch.setattr(ParamikoProber, "output", self._output)
-        patch.setattr(ParamikoProber, "probe", self._probe)
+        patch.setattr(SshProber, "output", self._output)
+        patch.setattr(SshProber, "probe", self._probe)
         patch.setattr(Runner, "presents_pinned_key", lambda _, target: self.answers(target.instance_id))
         patch.setattr(
             Frontends, "install", self._make_fallible("node installer", Frontends.install, ReadinessError)

@@ -1,6 +1,6 @@
 """Scripted answers to the query for a node's pending bucket uploads."""
 
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 SECRET = "c2VjcmV0c2VjcmV0c2VjcmV0"  # noqa: S105
 PENDING = "'/results/out' not uploaded: bucket s3:results denied writing"
@@ -14,7 +14,7 @@ def write_key(world, key_id="AKIABUCKETS"):
 
 def add_bucket(world):
     """Give the template `a` a bucket, and return each node's answers to a flush; the last one repeats."""
-    answers, output = {}, ParamikoProber.output
+    answers, output = {}, SshProber.output
 
     def answer(target, command, seconds):
         if " flush " not in " ".join(command.argv):
@@ -24,6 +24,6 @@ def add_bucket(world):
             raise result
         return result
 
-    world._patch.setattr(ParamikoProber, "output", staticmethod(answer))
+    world._patch.setattr(SshProber, "output", staticmethod(answer))
     world.config["cluster/a"] |= {"buckets": "s3:results:/results", "bucket_key_file": write_key(world)}
     return answers

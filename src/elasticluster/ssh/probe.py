@@ -25,7 +25,7 @@ _MAX_CONNECTIONS = 200
 _MAX_PROXIES = 10  # by default, sshd starts dropping connections once ten are unauthenticated
 
 
-class ParamikoProber:
+class SshProber:
     """Checks whether nodes accept SSH logins, with Paramiko, and passes the engine's commands to a runner."""
 
     def __init__(self, runner: Runner | None = None) -> None:

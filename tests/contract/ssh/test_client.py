@@ -16,7 +16,7 @@ from elasticluster.exceptions import ReadinessError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec, NodeState
 from elasticluster.ssh.client import paramiko_client, sftp_command, ssh_command
 from elasticluster.ssh.hostkeys import write_known_hosts
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.state.store import DiskStore
 
 OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
@@ -171,7 +171,7 @@ def test_paramiko_client_is_none_if_port_is_closed(server: Any, closed_port: int
 def test_output_method_returns_only_the_stdout_of_the_remote_command(server: Any) -> None:
     command = "cat; printf 'a b\\n'; echo noise >&2"
     target = server.target(host_keys=(server.host_key,))
-    assert ParamikoProber().output(target, command, 30) == "a b\n"
+    assert SshProber().output(target, command, 30) == "a b\n"
 
 
 @pytest.mark.parametrize(
@@ -188,5 +188,5 @@ def test_output_method_reports_why_the_command_failed(
     server: Any, command: str, seconds: float, changes: dict[str, str], said: list[str], snapshot: Snapshot
 ) -> None:
     with pytest.raises(ReadinessError) as caught:
-        ParamikoProber().output(server.target(host_keys=(server.host_key,), **changes), command, seconds)
+        SshProber().output(server.target(host_keys=(server.host_key,), **changes), command, seconds)
     assert caught.value.message == snapshot(*said)

@@ -17,7 +17,7 @@ from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import config_block, paramiko_client, sftp_command, ssh_command
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 pytestmark = pytest.mark.integration
@@ -60,7 +60,7 @@ def check_for_leaks() -> Iterator[None]:
 
 
 def failure_of(target: SshTarget) -> tuple[Layer, str]:
-    failure = ParamikoProber().probe([target])[target.name].failure
+    failure = SshProber().probe([target])[target.name].failure
     assert failure
     return failure.layer, failure.message
 
@@ -69,7 +69,7 @@ def failure_of(target: SshTarget) -> tuple[Layer, str]:
 
 
 def test_node_is_reachable_through_gateway(inner: SshTarget, server: Any) -> None:
-    found = ParamikoProber().probe([inner, replace(inner, name="compute002", host_keys=())])
+    found = SshProber().probe([inner, replace(inner, name="compute002", host_keys=())])
     assert found == dict.fromkeys(["compute001", "compute002"], ProbeResult(host_keys=(server.host_key,)))
     assert Runner().presents_pinned_key(inner)
 
@@ -85,14 +85,14 @@ def test_concurrent_commands_do_not_overload_the_gateway(
     inner: SshTarget, default_gateway: SshTarget
 ) -> None:
     target = replace(inner, via=default_gateway, timeout=60)
-    outputs = run_all(lambda _: ParamikoProber().output(target, "echo done", 60), range(16), 16)
+    outputs = run_all(lambda _: SshProber().output(target, "echo done", 60), range(16), 16)
     assert outputs == ["done\n"] * 16
 
 
 def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, gateway_server: Any) -> None:
     before = gateway_server.logins
     targets = [replace(inner, name=f"compute{number:03d}", timeout=30) for number in range(20)]
-    found = ParamikoProber().probe(targets)
+    found = SshProber().probe(targets)
     assert [result.failure for result in found.values()] == [None] * 20
     assert gateway_server.logins == before + 1
 
@@ -100,12 +100,12 @@ def test_many_nodes_share_one_connection_to_the_gateway(inner: SshTarget, gatewa
 @pytest.mark.full
 def test_hundreds_of_nodes_are_probed_through_one_gateway(inner: SshTarget) -> None:
     targets = [replace(inner, name=f"compute{number:03d}", timeout=60) for number in range(250)]
-    found = ParamikoProber().probe(targets)
+    found = SshProber().probe(targets)
     assert [result.failure for result in found.values()] == [None] * 250
 
 
 def test_gateway_and_the_nodes_behind_it_are_probed_together(inner: SshTarget, gateway: SshTarget) -> None:
-    found = ParamikoProber().probe([inner, gateway])
+    found = SshProber().probe([inner, gateway])
     assert {name: result.failure for name, result in found.items()} == {
         "compute001": None,
         "frontend001": None,
@@ -117,7 +117,7 @@ def test_unreachable_gateway_fails_all_nodes_behind_it(
 ) -> None:
     closed = replace(gateway, port=closed_port)
     targets = [replace(inner, name=f"compute{number:03d}", via=closed) for number in range(50)]
-    found = ParamikoProber().probe(targets)
+    found = SshProber().probe(targets)
     failures = {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)}
     assert list(failures) == [(Layer.GATEWAY, snapshot("frontend001", f"127.0.0.1:{closed_port}"))]
     assert not Runner().presents_pinned_key(targets[0])
@@ -251,7 +251,7 @@ def test_ssh_config_block_connects_through_gateway(
 
 
 def test_command_output_is_returned_through_gateway(inner: SshTarget) -> None:
-    assert ParamikoProber().output(inner, "echo hello", 20) == "hello\n"
+    assert SshProber().output(inner, "echo hello", 20) == "hello\n"
 
 
 def test_ssh_agent_is_also_used_to_log_in_to_the_gateway(
@@ -266,5 +266,5 @@ def test_ssh_agent_is_also_used_to_log_in_to_the_gateway(
         process.stdout.readline()
         monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "agent"))
         subprocess.run(["ssh-add", "-q", inner.key_path, inner.via.key_path], check=True)
-        assert ParamikoProber().probe([public])["compute001"].failure is None
-        assert ParamikoProber().output(public, "echo hello", 20) == "hello\n"
+        assert SshProber().probe([public])["compute001"].failure is None
+        assert SshProber().output(public, "echo hello", 20) == "hello\n"

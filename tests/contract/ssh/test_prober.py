@@ -18,7 +18,7 @@ from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import paramiko_client
 from elasticluster.ssh.hostkeys import fingerprint
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 pytestmark = pytest.mark.integration
@@ -27,7 +27,7 @@ OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBU
 
 
 def probe(target: SshTarget) -> ProbeResult:
-    return ParamikoProber().probe([target])[target.name]
+    return SshProber().probe([target])[target.name]
 
 
 def failure_of(target: SshTarget) -> tuple[Layer, str]:
@@ -75,7 +75,7 @@ def test_proxy_command_is_used(server: Any, relay: str) -> None:
 @pytest.mark.full
 def test_hundred_targets_are_probed_in_one_call(server: Any) -> None:
     targets = [server.target(f"compute{number:03d}") for number in range(100)]
-    results = ParamikoProber().probe(targets)
+    results = SshProber().probe(targets)
     assert list(results) == [target.name for target in targets]
     assert {result.host_keys for result in results.values()} == {(server.host_key,)}
 
@@ -86,7 +86,7 @@ def test_targets_are_probed_concurrently(server: Any) -> None:
         listener.settimeout(30)
         port = listener.getsockname()[1]
         targets = [server.target(f"compute{number:03d}", port=port) for number in range(50)]
-        probing = pool.submit(ParamikoProber().probe, targets)
+        probing = pool.submit(SshProber().probe, targets)
         for connection in [listener.accept()[0] for _ in targets]:
             connection.close()
         assert Layer.TIMED_OUT not in {result.failure.layer for result in probing.result().values()}
@@ -95,7 +95,7 @@ def test_targets_are_probed_concurrently(server: Any) -> None:
 def test_unresponsive_hosts_do_not_affect_probes_of_other_hosts(server: Any, silent: int) -> None:
     deaf = [server.target(f"compute{number:03d}", port=silent, timeout=0.5) for number in range(90)]
     good = [server.target(f"good{number:03d}") for number in range(10)]
-    results = ParamikoProber().probe([*deaf, *good])
+    results = SshProber().probe([*deaf, *good])
     assert [results[target.name].failure for target in good] == [None] * 10
     assert {failure.layer for t in deaf if (failure := results[t.name].failure)} == {Layer.TIMED_OUT}
 

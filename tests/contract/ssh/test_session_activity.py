@@ -8,7 +8,7 @@ from elasticluster._node.limits import monitor
 from elasticluster._node.limits.sessions import SshSessions
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.ssh.execute import Request, execute
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 ACCEPTING_SSHD = ("sh", "-c", "echo acceptenv LANG; echo 'acceptenv LC_*'")
@@ -56,7 +56,7 @@ def test_short_commands_count_and_queries_on_the_same_connection_do_not(node, se
 
 
 def test_login_probe_of_status_and_the_autoscaler_does_not_count(node, sessions):
-    assert ParamikoProber().probe([node.pinned()])["compute001"].failure is None
+    assert SshProber().probe([node.pinned()])["compute001"].failure is None
     assert not sessions.has_started()
 
 

@@ -24,7 +24,7 @@ from elasticluster.providers.ansible_provider import AnsibleSetupProvider
 from elasticluster.providers.common.instances import Machine as Instance
 from elasticluster.providers.ssh.client import HostClient
 from elasticluster.setup import demand
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 
 START = 1_767_225_600  # 2026-01-01
@@ -54,7 +54,7 @@ class Site:
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", self.key], check=True)
         patch.chdir(self.home)
         patch.setattr(time, "time", lambda: self.now)
-        patch.setattr(ParamikoProber, "output", self._run_on_node)
+        patch.setattr(SshProber, "output", self._run_on_node)
         patch.setattr(HostClient, "_pin_host_key", _pin_host_key)
         patch.setattr(MemoryProvider, "account", lambda _: "project")
         patch.setattr(MemoryProvider, "has_prices", lambda _: True)

@@ -13,7 +13,7 @@ from tests.support.leftovers import nothing_left_over
 from tests.support.snapshots import Snapshot
 
 from elasticluster.model import Failure, Layer, SshTarget
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 
 Speak = Callable[[bytes | None], int]
 
@@ -24,7 +24,7 @@ def target(**changes: object) -> SshTarget:
 
 
 def failure(**changes: object) -> Failure:
-    found = ParamikoProber().probe([target(**changes)])["compute001"].failure
+    found = SshProber().probe([target(**changes)])["compute001"].failure
     assert found
     return found
 

@@ -30,7 +30,7 @@ from elasticluster.model import ClusterRecord, ComponentRef, NodeRecord, NodeSpe
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 from elasticluster.providers.legacy_setup import LegacySetupAdapter
 from elasticluster.ssh.hostkeys import lacks_pinned_keys, write_known_hosts
-from elasticluster.ssh.probe import ParamikoProber
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Runner
 from elasticluster.state.codec import plain
 from elasticluster.state.history import History
@@ -415,7 +415,7 @@ class Handle:
 
         return Context(
             provider=source.cloud_provider,
-            prober=ParamikoProber(self.runner),
+            prober=SshProber(self.runner),
             load_setup=source.load_setup,
             store=self.store,
             tell=tell,
