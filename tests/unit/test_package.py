@@ -11,7 +11,17 @@ import pytest
 
 import elasticluster
 
-HEAVY = ("ansible", "asyncio", "docker", "paramiko", "requests", "rich", "voluptuous", "yaml")
+HEAVY = (
+    "ansible",
+    "asyncio",
+    "charset_normalizer",
+    "docker",
+    "paramiko",
+    "requests",
+    "rich",
+    "voluptuous",
+    "yaml",
+)
 
 
 def modules_after(statement: str) -> set[str]:
@@ -42,6 +52,18 @@ def test_help_loads_no_heavy_libraries() -> None:
         "import contextlib, sys\nfrom elasticluster.main import main\nsys.argv[1:] = ['--help']\n"
         "with contextlib.suppress(SystemExit): main()"
     )
+    assert loaded & set(HEAVY) == set()
+
+
+def test_list_loads_no_heavy_libraries(tmp_path) -> None:
+    config = tmp_path / "config"
+    config.write_text(f"[storage]\nstorage_path={tmp_path}/storage\n")
+    loaded = modules_after(
+        f"import contextlib, sys\nfrom elasticluster.main import main\n"
+        f"sys.argv[1:] = ['-c', '{config}', 'list']\n"
+        "with contextlib.suppress(SystemExit): main()"
+    )
+    assert "elasticluster.config.reader" in loaded
     assert loaded & set(HEAVY) == set()
 
 

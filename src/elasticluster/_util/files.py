@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import contextlib
 import errno
 import os
@@ -30,14 +29,6 @@ def file_errors(verb: str, path: Path) -> Iterator[None]:
     except OSError as exc:
         reason = exc.strerror or str(exc)
         raise StateError(f"Cannot {verb} {path}: {reason}.", hint=_HINTS.get(exc.errno or 0, "")) from exc
-
-
-def normalize_text(data: bytes) -> bytes:
-    """Convert text to UTF-8 with LF line endings, dropping any BOM and the whitespace around each line."""
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        data = data.decode("utf-16", "replace").encode()
-    lines = data.removeprefix(codecs.BOM_UTF8).splitlines()
-    return b"".join(line.strip() + b"\n" for line in lines)
 
 
 def write_private(path: Path, data: bytes) -> None:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from elasticluster._util.files import normalize_text
+from elasticluster._util.text import decode_file
 from elasticluster.model import BucketKey, Json
 
 _MAX_SIZE = 65536
@@ -36,11 +36,14 @@ def read_bucket_key(path: str) -> BucketKey:
     """
     try:
         with Path(path).open("rb") as file:
-            text = normalize_text(file.read(_MAX_SIZE)).decode(errors="replace")
+            lines = decode_file(file.read(_MAX_SIZE)).text.splitlines()
     except OSError as error:
         raise ValueError(f"cannot read '{path}': {error.strerror}") from error
+    except UnicodeError as error:
+        raise ValueError(f"cannot read '{path}': {error}") from error
     # Text that was pasted from a web page may have no-break spaces and a code fence.
-    text = re.sub(r"(?m)^ *(```|//).*|^ +| +$", "", text.replace("\xa0", " ")).strip()
+    text = "\n".join(line.replace("\xa0", " ").strip() for line in lines)
+    text = re.sub(r"(?m)^(```|//).*", "", text).strip()
     try:
         if text.startswith("{"):
             return _parse_json(text)

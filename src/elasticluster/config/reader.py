@@ -17,7 +17,6 @@ Parsing takes linear time on any input.
 
 from __future__ import annotations
 
-import codecs
 import io
 import os
 import re
@@ -27,6 +26,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from elasticluster._util.parsing import quote
+from elasticluster._util.text import DecodedText, decode_file
 from elasticluster.config.problems import Position, Problem, build_error
 
 DEFAULT = "DEFAULT"
@@ -40,7 +40,6 @@ _SEPARATOR_RE = re.compile(r"[=:]")
 _MAX_BYTES = 100_000_000  # per file; guards against huge files and endless streams
 _MAX_PROBLEMS = 100  # syntax errors reported per section, and outside sections
 _SCRIPT_STARTS = ("#!", "#cloud-config")
-_UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)  # written by Windows PowerShell
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,7 +176,7 @@ def read_files(paths: Iterable[Path], texts: Mapping[Path, str] | None = None) -
     document = Document(tuple(map(str, files)))
     for index, path in enumerate(files):
         parser = _Parser(str(path), document, index)
-        text = decode_file(path, read_file(path)) if texts is None else texts[path]
+        text = decode_content(path, read_file(path)).text if texts is None else texts[path]
         for number, line in enumerate(io.StringIO(text, newline=None), start=1):
             parser.feed(number, line)
         parser.finish()
@@ -199,15 +198,19 @@ def read_file(path: Path) -> bytes:
     return content
 
 
-def decode_file(path: Path, content: bytes) -> str:
-    """Return the text of a file; bytes that are not UTF-8 become surrogates."""
-    if content.startswith(_UTF16):
-        try:
-            return content.decode("utf-16")
-        except UnicodeDecodeError as exc:
-            message = "file contains invalid UTF-16: save it as UTF-8"
-            raise build_error([Problem(Position(str(path), 1), message)]) from exc
-    return content.decode("utf-8-sig", "surrogateescape")
+def decode_content(path: Path, content: bytes) -> DecodedText:
+    try:
+        decoded = decode_file(content)
+    except UnicodeError as exc:
+        raise build_error([Problem(Position(str(path)), str(exc))]) from exc
+    if decoded.is_garbled(decoded.text):
+        for number, line in enumerate(io.StringIO(decoded.text, newline=None), start=1):
+            if decoded.is_garbled(line) and not line.lstrip().startswith(("#", ";")):
+                message = (
+                    "this line is in UTF-8, but others are not: correct them, and save the file as UTF-8"
+                )
+                raise build_error([Problem(Position(str(path), number), message)])
+    return decoded
 
 
 def _check_encoding(line: str) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 
 from elasticluster._node.files.selection import Omissions, Rule
-from elasticluster._util.text import decode_text
+from elasticluster._util.text import decode_file
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.exceptions import UsageError
 from elasticluster.naming import format_names, printable
@@ -80,7 +80,11 @@ class IgnoreFiles:
     def _read(self, directory: Path) -> list[Rule]:
         if directory not in self._rules:
             path = directory / IGNORE_FILE
-            lines = decode_text(path.read_bytes()).split("\n") if os.path.lexists(path) else []
+            try:
+                text = decode_file(path.read_bytes()).text if os.path.lexists(path) else ""
+            except UnicodeError as error:
+                raise UsageError(f"{path}: {error}.") from error
+            lines = text.replace("\r\n", "\n").split("\n")
             rules = (_compile(line, f"{path}, line {number}") for number, line in enumerate(lines, 1))
             self._rules[directory] = [rule for rule in rules if rule]
         return self._rules[directory]

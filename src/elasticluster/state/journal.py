@@ -8,14 +8,16 @@ harmless if a crash occurs between writing a new snapshot and deleting the journ
 from __future__ import annotations
 
 import binascii
+import contextlib
 import itertools
 import json
 import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from elasticluster._util.files import file_errors, normalize_text, open_private, sync_directory
+from elasticluster._util.files import file_errors, open_private, sync_directory
 from elasticluster._util.host import flush_drive_cache
+from elasticluster._util.text import decode_file
 from elasticluster.model import Json
 from elasticluster.state.checks import check_owner
 from elasticluster.state.codec import corrupt
@@ -82,7 +84,9 @@ def _parse_journal(data: bytes, source: str) -> tuple[list[Json], bytes]:
     Tolerates an incomplete last line and changes to encoding or line endings.
     """
     records: list[Json] = []
-    lines = [line for line in normalize_text(data).splitlines() if line]
+    with contextlib.suppress(UnicodeError):  # a crash can leave any bytes; the checksums reject them
+        data = decode_file(data).text.encode()
+    lines = [*filter(None, map(bytes.strip, data.splitlines()))]
     for number, line in enumerate(lines, start=1):
         checksum, _, payload = line.partition(b" ")
         if checksum != b"%08x" % binascii.crc32(payload):

@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from elasticluster._util.files import normalize_text
 from elasticluster._util.public_keys import check_key_blob
+from elasticluster._util.text import decode_file
 from elasticluster.exceptions import KeyFileError
 
 PRIVATE, PUBLIC = "user_key_private", "user_key_public"
@@ -100,7 +100,11 @@ def _read(path: Path, key: str) -> tuple[bytes, bytes]:
             "to generate a key pair for each cluster.",
             key=key,
         ) from exc
-    return raw, normalize_text(raw).strip() + b"\n"
+    try:
+        lines = decode_file(raw).text.encode().splitlines()
+    except UnicodeError:
+        raise _invalid_key_error(path, raw, key) from None
+    return raw, b"\n".join(line.strip() for line in lines).strip() + b"\n"
 
 
 def _invalid_key_error(path: Path, text: bytes, key: str) -> KeyFileError:

@@ -143,28 +143,21 @@ def test_any_encoding_yields_templates_or_errors_with_locations(
 # What is no text
 
 
-@pytest.mark.parametrize("content", ["é".encode("latin-1"), b"\xff", b"a\x80"])
-def test_invalid_utf8_line_affects_only_its_section(
-    files: SimpleNamespace, content: bytes, snapshot: Snapshot
-) -> None:
-    text = files.good.encode() + b"[login/other]\nimage_user=" + content + b"\n"
-    configuration = files.read(text)
-    assert list(configuration.template("slurm").kinds) == ["frontend", "compute"]
-    assert [str(p).replace(f"{files.folder}/", "") for p in configuration.problems()] == [
-        snapshot("config:17: [login/other] image_user"),
-        snapshot("config:18: [login/other]", "UTF-8"),
-    ]
+def test_file_with_two_encodings_is_rejected_instead_of_garbled(files: SimpleNamespace) -> None:
+    text = "# für Köln\n".encode("cp1252") + files.good.replace("small", "größer").encode()
+    with pytest.raises(ConfigurationError, match=r"config:\d+: this line is in UTF-8"):
+        files.read(text)
 
 
-def test_comment_may_be_in_any_encoding(files: SimpleNamespace) -> None:
+def test_comment_may_be_in_a_code_page(files: SimpleNamespace) -> None:
     assert files.read("# für Köln\n".encode("latin-1") + files.good.encode()).problems() == []
 
 
-def test_invalid_utf8_header_does_not_leak_keys_into_previous_section(
+def test_invalid_header_does_not_leak_keys_into_previous_section(
     files: SimpleNamespace, snapshot: Snapshot
 ) -> None:
-    text = files.good.encode() + b"[cluster/k\xf6ln]\nflavor=huge\n"
-    assert files.lines(lambda: files.read(text).template("slurm")) == [snapshot("config:17", "UTF-8")]
+    text = files.good.encode() + b"[cluster/k\0ln]\nflavor=huge\n"
+    assert files.lines(lambda: files.read(text).template("slurm")) == [snapshot("config:17", "NUL")]
 
 
 def test_nul_byte_is_reported_with_its_line_number(files: SimpleNamespace, snapshot: Snapshot) -> None:
@@ -184,9 +177,10 @@ def test_tabs_are_treated_as_whitespace(files: SimpleNamespace) -> None:
     assert (spec.image_id, spec.flavor.strip()) == ("debian-13", "small")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
 def test_windows_line_endings_and_encodings_are_accepted(files: SimpleNamespace, encoding: str) -> None:
-    configuration = files.read(files.good.replace("\n", "\r\n").encode(encoding))
+    configuration = files.read(files.good.replace("small", "größer").replace("\n", "\r\n").encode(encoding))
+    assert configuration.template("slurm").kinds["compute"].spec.flavor == "größer"
     assert (configuration.problems(), configuration.template_names()) == ([], ["slurm"])
 
 

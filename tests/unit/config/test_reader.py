@@ -118,7 +118,7 @@ def test_later_files_take_precedence(path: Path) -> None:
     [
         (None, []),
         ("folder", ["Is a directory"]),
-        (b"\xff\xfe[", [":1:", "UTF-8", "UTF-16"]),
+        (b"\x81", ["UTF-8", "UTF-16"]),
     ],
 )
 def test_unreadable_config_file_is_reported(

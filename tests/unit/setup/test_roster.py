@@ -6,7 +6,7 @@ import itertools
 
 import pytest
 
-from elasticluster.setup.roster import RosterError, decode_roster, parse_roster
+from elasticluster.setup.roster import RosterError, parse_file, parse_roster
 
 PEOPLE = [
     ("José", "García", "Jose.Garcia@example.org"),
@@ -60,7 +60,7 @@ thanks"
 
 
 def read(data):
-    return parse_roster(decode_roster(data if isinstance(data, bytes) else data.encode()))
+    return parse_file(data if isinstance(data, bytes) else data.encode())
 
 
 def list_users(data):
@@ -70,7 +70,7 @@ def list_users(data):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_encoding_separator_title_header_and_empty_rows_do_not_change_the_accounts(layout):
     header, to_cells, expected = LAYOUTS[layout]
-    encodings = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+    encodings = ("utf-8", "utf-8-sig", "utf-16", "cp1252")
     titles = ("", "Physics 101, Fall 2026", "Class roster", "Übungsgruppe 3", "Introduction to HPC")
     for encoding, separator, title, has_header, has_gaps in itertools.product(
         encodings, ",;\t", titles, (False, True), (False, True)
@@ -103,8 +103,7 @@ def test_encoding_separator_title_header_and_empty_rows_do_not_change_the_accoun
         "A,ada@example.org,2026-01-05\nB,alan@example.org,2026-01-05",
         "Ada,,Student,ada@example.org\nAlan,,Student,alan@example.org",
         "Bioinformatics;;\nA;L;ada@example.org\nA;T;alan@example.org",
-        "Ada\rAlán".encode("mac-roman"),
-        "Adä\n".encode() + "Alán\n".encode("cp1252"),
+        "Ada\rAlán",
     ],
 )
 def test_export_yields_only_its_people(text):
@@ -161,6 +160,10 @@ def test_guess_is_reported_with_its_line(text, line, warning):
         ('\ufeff<?xml version="1.0"?>\n<Workbook>', 0, "HTML or XML"),
         ("Name,Email\n\n", 0, "lists nobody"),
         ("Ada\nЮлия".encode("cp1251"), 2, "expected UTF-8"),
+        ("Ada\rAlán".encode("mac-roman"), 2, "expected UTF-8"),
+        ("Adä\n".encode() + "Alán\n".encode("cp1252"), 1, "expected UTF-8"),
+        ("Ada\nAlan".encode("utf-16-le"), 1, "CSV UTF-8"),
+        ("Ada\n山田 太郎".encode("shift-jis") + b"\x81\x40", 0, "expected UTF-8"),
         ("Ada\n?? ???", 2, "letters were lost"),
         ("Ada,a@example.org\n\nAlan,a@example.org", 3, "line 1 has the same e-mail address"),
         ("Name,Email\nAda,ada@example.org\nAda,", 3, "also on line 2"),

@@ -13,7 +13,7 @@ from elasticluster._node.files.sources import merge
 from elasticluster._node.files.spelling import Expander
 from elasticluster._node.files.tree import Entry
 from elasticluster._node.run.script import DIRECTIVE_RE
-from elasticluster._util.text import decode_text
+from elasticluster._util.text import CODE_PAGE, decode_file
 from elasticluster.cluster._access.copy import list_paths
 from elasticluster.engine.events import Listener, Notice, ignore
 from elasticluster.exceptions import UsageError
@@ -40,9 +40,17 @@ def read_script(path: str) -> str:
         if Path(path).exists() and not Path(path).is_file():
             raise UsageError(f"The job script {path} is not a regular file.")
         data = Path(path).read_bytes()
+        decoded = decode_file(data)
     except OSError as error:
         raise UsageError(f"Cannot read the job script {path}: {error.strerror}.") from error
-    text = decode_text(data)
+    except UnicodeError as error:
+        raise UsageError(
+            f"Cannot read the job script {path}: {error}.",
+            hint="If it is a program, send it with `--upload`, and call it from a script.",
+        ) from error
+    # A shell uses a script's bytes as they are, so converting them would change what the job does.
+    text = data.decode(errors="surrogateescape") if decoded.encoding == CODE_PAGE else decoded.text
+    text = text.replace("\r\n", "\n")
     if not text.strip():
         raise UsageError(f"The job script {path} is empty.")
     if "\0" in text:

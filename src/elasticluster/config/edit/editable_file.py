@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import contextlib
 import errno
 import os
@@ -15,10 +14,9 @@ from difflib import SequenceMatcher
 from pathlib import Path
 
 from elasticluster._util.files import make_private_directory, sync_directory
-from elasticluster.config.reader import Entry, Section, decode_file, read_file
+from elasticluster.config.reader import Entry, Section, decode_content, read_file
 from elasticluster.exceptions import ConfigurationError
 
-_ENCODINGS = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", codecs.BOM_UTF8: "utf-8"}
 _LINE_RE = re.compile(r"[^\r\n]*(?:\r\n?|\n)|[^\r\n]+")
 _ENTRY_RE = re.compile(r"(\s*)([^=:]*?)(\s*[=:][^\S\r\n]*)")
 _WRITE_BITS = stat.S_IWUSR | stat.S_IWGRP | stat.S_IWOTH
@@ -34,9 +32,8 @@ class EditableFile:
         self.path = path
         self._stored = read_file(path) if os.path.lexists(path) else None
         self._status = None if self._stored is None else path.stat()
-        content = self._stored or b""
-        self._mark = next(filter(content.startswith, _ENCODINGS), b"")
-        self._lines: list[str] = _LINE_RE.findall(decode_file(path, content))
+        self._decoded = decode_content(path, self._stored or b"")
+        self._lines: list[str] = _LINE_RE.findall(self._decoded.text)
 
     @property
     def text(self) -> str:
@@ -44,7 +41,7 @@ class EditableFile:
 
     @property
     def is_changed(self) -> bool:
-        return self._mark + self._encode(self.text) != (self._stored or b"")
+        return self.text != self._decoded.text
 
     @property
     def is_writable(self) -> bool:
@@ -116,7 +113,15 @@ class EditableFile:
             )
 
     def save(self) -> None:
-        self._write(self._mark + self._encode(self.text))
+        try:
+            content = self._decoded.mark + self._decoded.encode(self.text)
+        except UnicodeEncodeError as exc:
+            raise ConfigurationError(
+                f"'{self.path}' is in {self._decoded.encoding}, which cannot hold the new value, so nothing "
+                "was written.",
+                hint="Save the file as UTF-8, and run the command again.",
+            ) from exc
+        self._write(content)
 
     def restore(self) -> None:
         """Undo :meth:`save`, also if it was interrupted."""
@@ -131,10 +136,7 @@ class EditableFile:
             make_private_directory(target.parent)
             _replace_file(target, content, None)
         elif self._status.st_nlink > 1 or not _try_to_replace(target, content, self._status):
-            _overwrite_file(target, content, self._encode("\n"))
-
-    def _encode(self, text: str) -> bytes:
-        return text.encode(_ENCODINGS.get(self._mark, "utf-8"), "surrogateescape")
+            _overwrite_file(target, content, self._decoded.encode("\n"))
 
     def _delete(self, numbers: Sequence[int]) -> None:
         for number in reversed(numbers):

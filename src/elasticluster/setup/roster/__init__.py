@@ -3,14 +3,13 @@
 from elasticluster.setup.roster.layout import COLUMN_KEYS
 from elasticluster.setup.roster.people import parse_file, parse_names, parse_roster
 from elasticluster.setup.roster.person import Person, Roster
-from elasticluster.setup.roster.table import RosterError, decode_roster
+from elasticluster.setup.roster.table import RosterError
 
 __all__ = [
     "COLUMN_KEYS",
     "Person",
     "Roster",
     "RosterError",
-    "decode_roster",
     "parse_file",
     "parse_names",
     "parse_roster",

@@ -9,20 +9,13 @@ from types import MappingProxyType
 from typing import TypeAlias
 
 from elasticluster._util.parsing import quote
+from elasticluster._util.text import CODE_PAGE, DecodedText
 from elasticluster.setup.roster import workbook
 from elasticluster.setup.roster.columns import EMAIL_RE, ID_RE, read_header, remove_addresses
 from elasticluster.setup.roster.layout import NAME_THE_COLUMNS, Layout, find_header
 from elasticluster.setup.roster.person import IDENTIFIERS, Person, Roster, build_person
 from elasticluster.setup.roster.status import find_plain_status, list_cells_after_name
-from elasticluster.setup.roster.table import (
-    SAVE_AS,
-    RosterError,
-    Row,
-    Table,
-    decode_roster,
-    guess_code_page,
-    split_table,
-)
+from elasticluster.setup.roster.table import SAVE_AS, RosterError, Row, Table, decode_roster, split_table
 
 _Pairs: TypeAlias = Sequence[tuple[Row, Person]]
 
@@ -33,8 +26,9 @@ _MAX_NAME = 200
 _ADD_HEADER = "add a header row such as `First name,Last name,Email`"
 _CANVAS_ROWS = ("Points Possible", "Student, Test", "Test Student")
 _LIST_MARK_RE = re.compile(r"^(\d+[.)]|[-*•])\s+")
-# What other code pages' letters look like in Windows-1252.
+# What other code pages' letters look like in the Western European one.
 _SYMBOL_RE = re.compile(r"[¡-©¬¯±-³¶¸¹¼-¿×÷†‡‰][^\W\d_]|[^\W\d_][³¹¾¿]|Ã[^\x00-\x7f]")  # noqa: RUF001
+_OTHER_SCRIPT_RE = re.compile(r"[^\x00-\x7f]{4}")  # no Western European name has such a run
 _LOST_LETTER_RE = re.compile(r"\?[^\W\d_]|\ufffd")
 _WESTERN_ALPHABETS = (
     "àâæçéèêëîïôœùûüÿ",
@@ -65,10 +59,11 @@ def parse_file(data: bytes, columns: Mapping[str, str] = _AUTOMATIC) -> Roster:
         advice = "only the first sheet is read, so move its students there, or delete it"
         roster.warnings += [(0, f"ignored the sheet {quote(other.title)}: {advice}") for other in others]
     else:
-        roster = parse_roster(decode_roster(data), columns)
-        if code_page := guess_code_page(data):
-            roster.source = f"read as {code_page}"
-            roster.warnings += _check_code_page(roster.people, code_page)
+        decoded = decode_roster(data)
+        roster = parse_roster(decoded.text, columns)
+        if decoded.encoding == CODE_PAGE:
+            roster.source = f"read as {CODE_PAGE}"
+            roster.warnings += _check_code_page(roster.people, decoded)
     return roster
 
 
@@ -336,12 +331,16 @@ def _check_person(person: Person, roster: Roster) -> None:
         roster.warnings.append((person.line, text))
 
 
-def _check_code_page(people: Sequence[Person], code_page: str) -> Iterator[tuple[int, str]]:
-    """Yield a warning if a word's letters fit no Western language. A name with a symbol already has one."""
+def _check_code_page(people: Sequence[Person], decoded: DecodedText) -> Iterator[tuple[int, str]]:
+    """Reject a name that is certainly misread, and warn if a word's letters fit no Western language."""
+    is_from_mac = "\r" in decoded.text and "\n" not in decoded.text  # "CSV (Macintosh)" is in Mac Roman
     for person in sorted(people, key=lambda person: person.line):
-        if _SYMBOL_RE.search(person.name):
+        text = f"in {CODE_PAGE}, this name is {quote(person.name)}"
+        is_foreign = _OTHER_SCRIPT_RE.search(person.name) or (is_from_mac and not person.name.isascii())
+        if is_foreign or decoded.is_garbled(person.name):
+            raise RosterError(person.line, f"expected UTF-8; {text}: open the file, and {SAVE_AS}")
+        if _SYMBOL_RE.search(person.name):  # it already has a warning
             continue
-        text = f"in {code_page}, this name is {quote(person.name)}"
         words = [{*re.findall(r"[^\x00-\x7fªº]", word)} for word in re.findall(r"\w+", person.name.lower())]
         if not all(any(map(letters.issubset, _WESTERN_ALPHABETS)) for letters in words):
             yield person.line, f"{text}; if that is wrong, open the file, and {SAVE_AS}"

@@ -1,12 +1,13 @@
-"""Turn a file of unknown encoding and separator into rows of cells."""
+"""Turn a file with an unknown separator into rows of cells."""
 
 from __future__ import annotations
 
-import codecs
 import csv
 import re
 import unicodedata
 from typing import NamedTuple
+
+from elasticluster._util.text import DecodedText, decode_file
 
 SAVE_AS = 'save it as "CSV UTF-8"'
 
@@ -16,7 +17,6 @@ _DOCUMENT_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"%PDF", b"{\\rtf")
 _MARKUP_RE = re.compile(
     r"\s*(<(\?xml|!doctype|html|head|meta|style|body|div|table)[\s>]|MIME-Version:)", re.IGNORECASE
 )
-_OTHER_CODE_PAGE_RE = re.compile(rb"[\x80-\xff]{4}")  # no Western European name has such a run
 _COMMENT_RE = re.compile(r"(?!.*[\t;,]#\t*$)# *[^\s,;|]")  # Brightspace begins IDs, and ends rows, with "#"
 _INVISIBLE_RE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 
@@ -55,39 +55,18 @@ class Table(NamedTuple):
     warnings: list[tuple[int, str]]
 
 
-def decode_roster(data: bytes) -> str:
-    """Decode UTF-8, UTF-16, Windows-1252, or the Mac Roman of Excel's "CSV (Macintosh)"."""
+def decode_roster(data: bytes) -> DecodedText:
+    """Return a roster's text, or raise RosterError if it is a document or has an unknown encoding."""
     if data.startswith(_DOCUMENT_SIGNATURES):
         raise RosterError(0, f"this is not a text file: open it in a spreadsheet program, and {SAVE_AS}")
-    has_mark = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    if has_mark or b"\0" in data:
-        order = "-be" if data[::2].count(0) > data[1::2].count(0) else "-le"
-        try:
-            return data.decode("utf-16" if has_mark else f"utf-16{order}")
-        except UnicodeError:
-            raise RosterError(0, f"unknown encoding: {SAVE_AS}") from None
-    fallback = guess_code_page(data) or "utf-8"
-    # Line by line, because a late student may have been added with another program.
-    return "\n".join(_decode_line(number, line, fallback) for number, line in enumerate(data.splitlines(), 1))
-
-
-def guess_code_page(data: bytes) -> str:
-    """Return the encoding to assume for a text that is not Unicode, and otherwise an empty string."""
     try:
-        data.decode()
-    except UnicodeError:
-        if b"\0" not in data:
-            return "Windows-1252" if b"\n" in data or b"\r" not in data else "MacRoman"
-    return ""
-
-
-def _decode_line(number: int, line: bytes, fallback: str) -> str:
-    for encoding in ("utf-8",) if _OTHER_CODE_PAGE_RE.search(line) else ("utf-8", fallback):
-        try:
-            return line.decode(encoding)
-        except UnicodeError:
-            continue
-    raise RosterError(number, f"expected UTF-8, UTF-16 or Windows-1252: open the file, and {SAVE_AS}")
+        decoded = decode_file(data)
+    except UnicodeError as error:
+        raise RosterError(0, str(error)) from None
+    if "\0" in decoded.text:
+        line = len(re.findall(r"\r\n?|\n", decoded.text.partition("\0")[0])) + 1
+        raise RosterError(line, f"expected text, but found a NUL byte: open the file, and {SAVE_AS}")
+    return decoded
 
 
 def split_table(text: str, separator: str = "") -> Table:

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-import codecs
+import json
 import re
 from pathlib import Path
 from typing import Any
@@ -14,8 +14,8 @@ import yaml
 def read_environment(path: str) -> Any:
     """Parse a file as PowerShell or an editor saved it. Invalid bytes become U+FFFD."""
     data = Path(path).expanduser().read_bytes()
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace")
+    # A custom `ansible_command` may lack ElastiCluster and its libraries. YAML has the encodings of JSON.
+    text = data.decode(json.detect_encoding(data), "replace")
     text = re.sub(r"\x1b\[[0-9;]*m", "", text)  # a redirected export can end with a color code
     return yaml.safe_load(re.sub(r"(?m)[ \t]+(?=\r?$)", "", text.replace("\N{NO-BREAK SPACE}", " ")))
 
