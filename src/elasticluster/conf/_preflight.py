@@ -14,7 +14,6 @@ from elasticluster.config.configuration import Configuration
 from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.tables import LIMIT_KEYS
 from elasticluster.config.template import Template
-from elasticluster.engine._accounting.prices import has_prices
 from elasticluster.engine.hosts.claims import HOSTS, find_host_problems, find_host_shortage
 from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.limits.checks import describe_missing_prices, describe_unsafe_power_off
@@ -103,7 +102,7 @@ def _check_limits(configuration: Configuration, template: Template) -> Iterator[
     section, cluster = f"cluster/{template.name}", template.to_record()
     with contextlib.suppress(ElastiClusterError):  # other checks report unusable providers
         cloud, setup = make_cloud_provider(template.cloud), make_setup_provider(cluster.setup)
-        if not has_prices(cloud) and (message := describe_missing_prices(cluster)):
+        if not cloud.has_prices() and (message := describe_missing_prices(cluster)):
             yield configuration.problem(section, "budget", message)
         if message := describe_unsafe_power_off(
             cluster, cloud, setup if isinstance(setup, SetupProvider) else None

@@ -19,10 +19,6 @@ _MAX_AGE = 7 * 24 * HOUR
 _TIMEOUT = 10  # seconds
 
 
-def has_prices(provider: CloudProvider) -> bool:
-    return provider.has_prices()
-
-
 def find_underpriced(cluster: ClusterRecord, provider: CloudProvider) -> list[NodeSpec]:
     """Return the specs whose stored price is known to be too low."""
     return [
