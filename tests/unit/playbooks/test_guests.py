@@ -605,7 +605,6 @@ def test_student_does_not_inherit_the_account_of_their_tutor(assign):
     [
         ({"name": "Lea"}, "Name,Quiz,Email\nLea,8,\nWei Li,8,wei@a.example"),
         ({"name": "Lea Martin"}, "Lea Martin,1000,8\nWei Li,22001231,8"),
-        ({"name": "Lea Martin"}, "Name,Student ID\nLea Martin,1001\nLea Martin,1002"),
         ({"name": "Lea Martin"}, "Name,Student ID\nLea Martin,1001\nLea Martin,"),
         ({"email": "lea@a.example"}, "Tutor email,Email\ndh@a.example,\n,lea@a.example"),
         ({"email": "dh@a.example"}, "Name,Tutor email,Email\n,dh@a.example,lea@a.example"),
@@ -632,9 +631,12 @@ def test_skipped_row_gets_no_account_and_unlocks_none(assign):
     assert [*assign(gradebook)] == ["wei"]
 
 
-def test_namesakes_share_their_account_until_the_roster_says_who_keeps_it(assign):
+def test_account_that_fits_two_namesakes_stays_open_until_the_roster_says_who_keeps_it(assign):
     shared = assign(["Lea Martin"])
-    assert assign(["Name,ID", "Lea Martin,1001", "Lea Martin,1002"]) == shared
-    assert "enter lea-martin in a `Username` column" in assign.output
+    roster = "Name,Student ID\nLea Martin,1001\nLea Martin,1002"
+    request = {"guests": convert_guests(format_roster(parse_roster(roster)))}
+    assert guests.revoke("first", request)["guests"]["current"] == shared
+    with pytest.raises(SystemExit, match="who owns the account lea-martin: add a column `Username`"):
+        assign([roster])
     assert len(assign(["Name,ID,Username", "Lea Martin,1001,", "Lea Martin,1002,lea-martin"])) == 2
     assert guests.load(guests.PEOPLE)["lea-martin"]["id"] == "1002"

@@ -11,7 +11,7 @@ import hashlib
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from typing import Any, Dict  # noqa: UP035 - for an alias in Python 3.8
 
 Entry = Dict[str, Any]  # noqa: UP006
@@ -137,6 +137,7 @@ class Matcher:
         mark_series(entries.values())
         self._words = {name: simplify(entry.get("name", "")) for name, entry in entries.items()}
         self._current = {name for name in entries if entries[name]["active"]}
+        self._people: list[Entry] = []
         self._continued: set[str | None] = set()
         self._classmates = {name for name in self._current if entries[name]["cluster"] == cluster}
 
@@ -146,20 +147,14 @@ class Matcher:
         known: dict[str, Entry] = {}
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
         mark_series(left)
-        self._continued = self._list_continued_classes([person["words"] for person in left])
-        for is_same in self._list_tests(people):
+        self._people, self._continued = people, self._list_continued_classes(left)
+        for is_same in self._list_rules():
             free = [name for name in self._entries if name not in known and name not in self.held]
             found = [(person, self._select(person, free, is_same)) for person in left]
             for person, names in found:
                 best = [name for name in names if name in self._current] or names
                 best = [name for name in best if share_identifier(person, self._entries[name])] or best
-                if len(best) == 1 and self._is_shared(best[0], found):
-                    self.held[best[0]] = (
-                        f"The account {best[0]} fits several rows of the roster, so it stays as it is, and "
-                        f"none of them gets a new one. To give each their own, enter {best[0]} in a "
-                        "`Username` column for the one who keeps it, and run `setup` again."
-                    )
-                elif best[1:] or (best and best[0] in known):
+                if best[1:] or (best and best[0] in known):
                     problem = (
                         f"cannot tell who owns the account {' or '.join(best)}: add a column `Username` to "
                         f"the roster, and enter the account of {person.get('name', person['user'])}"
@@ -173,7 +168,7 @@ class Matcher:
         return {name: known[name] for name in known if name not in self.held}, left
 
     def _select(self, person: Entry, names: list[str], is_same: Callable[[Entry, str], bool]) -> list[str]:
-        """Return the accounts that pass a test, and are not those of a stranger in another class."""
+        """Return the accounts that fit a rule, and are not those of a stranger in another class."""
         found = ((name, self._entries[name]) for name in names if is_same(person, name))
         return [
             name
@@ -182,9 +177,9 @@ class Matcher:
             or not (is_in_other_class(person, entry) or self._is_namesake(person, name))
         ]
 
-    def _list_continued_classes(self, roster: list[str | None]) -> set[str | None]:
-        """Return the classes that had more than half of the roster's names."""
-        names = set(roster)
+    def _list_continued_classes(self, roster: list[Entry]) -> set[str | None]:
+        """Return the classes that had more than half of the roster's names. Every class has a ``team1``."""
+        names = {person["words"] for person in roster if not is_numbered(person)}
         shared = Counter(
             entry.get("class") for name, entry in self._entries.items() if self._words[name] in names
         )
@@ -197,15 +192,6 @@ class Matcher:
             return False
         is_claimed = person.get("login") == name and person["words"] == self._words[name]
         return not (is_claimed or share_identifier(person, entry))
-
-    def _is_shared(self, name: str, found: list[tuple[Entry, list[str]]]) -> bool:
-        """Return whether an account is that of namesakes whom an earlier release took for one person."""
-        rivals = [person for person, names in found if name in names]
-        were_alike = all(
-            "spare" in person or person.keys().isdisjoint(("login", "email")) for person in rivals
-        )
-        has_ids = all("spare" in person or "id" in person for person in rivals)
-        return name in self._classmates and len(rivals) > 1 and were_alike and has_ids
 
     def _hold_skipped(self, known: dict[str, Entry], traces: list[set[str]]) -> None:
         """Keep the accounts whose rows are still in the roster, although they no longer count as people."""
@@ -239,61 +225,70 @@ class Matcher:
                 return name, f"enter {name} in a `Username` column, and run `setup` again"
         return None
 
-    def _list_tests(self, people: list[Entry]) -> Iterator[Callable[[Entry, str], bool]]:
-        """Yield the ways to recognize a person's account, with the most reliable first."""
-        entries, words, current = self._entries, self._words, self._current
+    def _list_rules(self) -> list[Callable[[Entry, str], bool]]:
+        """Return the ways to recognize a person's account, with the most reliable first."""
+        return [
+            self._has_same_key,
+            self._is_reread_with_name,  # before the addresses, because the stored one may be a classmate's
+            functools.partial(self._has_same_identifier, "login"),
+            self._reclaims_first_account,
+            functools.partial(self._has_current_identifier, "email"),
+            functools.partial(self._has_current_identifier, "id"),
+            functools.partial(self._has_same_identifier, "email"),
+            functools.partial(self._has_same_identifier, "id"),
+            self._names_account,
+            self._has_same_name,
+            self._has_respelled_name,
+            self._suggests_same_account,
+            self._is_reread_in_class,  # last, because the account may be that of a tutor who is in the roster
+        ]
 
-        def has_same(key: str, *, only_current: bool = False) -> Callable[[Entry, str], bool]:
-            return lambda person, name: (
-                key in person
-                and person[key] == entries[name].get(key)
-                and (name in current or not only_current)
-                and self._is_plausible(person, name)
-            )
+    def _has_same_key(self, person: Entry, name: str) -> bool:
+        return has_same_key(person, self._entries[name])
 
-        if any("key" in person for person in people):
-            yield lambda person, name: has_same_key(person, entries[name])
-        # Among the details, this comes first, because the address in a student's entry may be a classmate's.
-        yield lambda person, name: name in current and "name" in person and is_reread(person, entries[name])
-        yield has_same("login")
-        # Someone who got a second account after a change of address can ask for the first, if it is free.
-        yield (
-            lambda person, name: (
-                person.get("login") == name
-                and person["words"] == words[name]
-                and any(share_identifier(person, entry) for entry in entries.values())
-                and not any(share_identifier(other, entries[name]) for other in people)
-            )
-        )
-        yield from (has_same(key, only_current=only) for only in (True, False) for key in ("email", "id"))
-        yield (
-            lambda person, name: (
-                person.get("login") == name
-                and (name in current or self._may_return(person, name))
-                and self._is_plausible(person, name)
-            )
-        )
-        yield (
-            lambda person, name: (
-                person.get("name", 0) == entries[name].get("name") and agree(person, entries[name])
-            )
-        )
-        yield (
-            lambda person, name: (
-                person["words"] == words[name] and name in current and agree(person, entries[name])
-            )
-        )
-        # A list of names can become a list of addresses, or the reverse, if both suggest the same account.
-        yield (
-            lambda person, name: (
-                person["user"] == name
-                and name in self._classmates
-                and not ("name" in person and "name" in entries[name])
-                and agree(person, entries[name])
-            )
-        )
-        # Without a name, this comes last, because the account may be that of a tutor who is in the roster.
-        yield lambda person, name: name in self._classmates and is_reread(person, entries[name])
+    def _is_reread_with_name(self, person: Entry, name: str) -> bool:
+        return name in self._current and "name" in person and is_reread(person, self._entries[name])
+
+    def _is_reread_in_class(self, person: Entry, name: str) -> bool:
+        return name in self._classmates and is_reread(person, self._entries[name])
+
+    def _has_same_identifier(self, key: str, person: Entry, name: str) -> bool:
+        is_same = key in person and person[key] == self._entries[name].get(key)
+        return is_same and self._is_plausible(person, name)
+
+    def _has_current_identifier(self, key: str, person: Entry, name: str) -> bool:
+        return name in self._current and self._has_same_identifier(key, person, name)
+
+    def _reclaims_first_account(self, person: Entry, name: str) -> bool:
+        """Someone who got a second account after a change of address can ask for the first, if it is free."""
+        if person.get("login") != name or person["words"] != self._words[name]:
+            return False
+        has_account = any(share_identifier(person, entry) for entry in self._entries.values())
+        is_in_use = any(share_identifier(other, self._entries[name]) for other in self._people)
+        return has_account and not is_in_use
+
+    def _names_account(self, person: Entry, name: str) -> bool:
+        """Return whether the person's `Username` cell has the account's name, and nothing contradicts it."""
+        if person.get("login") != name:
+            return False
+        is_available = name in self._current or self._may_return(person, name)
+        return is_available and self._is_plausible(person, name)
+
+    def _has_same_name(self, person: Entry, name: str) -> bool:
+        entry = self._entries[name]
+        return "name" in person and person["name"] == entry.get("name") and agree(person, entry)
+
+    def _has_respelled_name(self, person: Entry, name: str) -> bool:
+        """Return whether a current guest's name differs only in accents, punctuation or order of words."""
+        is_similar = person["words"] == self._words[name]
+        return is_similar and name in self._current and agree(person, self._entries[name])
+
+    def _suggests_same_account(self, person: Entry, name: str) -> bool:
+        """A list of names can become a list of addresses, or the reverse."""
+        if person["user"] != name or name not in self._classmates:
+            return False
+        entry = self._entries[name]
+        return not ("name" in person and "name" in entry) and agree(person, entry)
 
     def _may_return(self, person: Entry, name: str) -> bool:
         """Return whether a user name may unlock an account. If its owner is unknown, only a count's may."""
