@@ -64,6 +64,7 @@ class Classroom:
         self._class = self._random.choice(["", "spring"])
         self._seats = [Person({})]  # the numbered guests, who share the cluster with the students
         self._backup = None
+        self._latest, self._classmates = set(), set()  # at the last setup, and since the class began
         self._sequence.note(f"# class: /home is on a volume: {self._keeps_home}")
         for _ in range(3):
             self._join()
@@ -99,6 +100,7 @@ class Classroom:
         """Other people take the numbered accounts on a new cluster."""
         self._start_new_cluster()
         self._class = self._random.choice(["", f"workshop-{next(self._numbers)}"])
+        self._latest, self._classmates = set(), set()
         self._seats = [Person({}) for _ in self._seats]
 
     def _return(self):
@@ -147,6 +149,7 @@ class Classroom:
         self._cluster = f"{next(self._numbers)}-cluster"
         if not self._class:
             self._seats = [Person({}) for _ in self._seats]
+            self._latest, self._classmates = set(), set()
 
     # Backups, and their judge
 
@@ -175,6 +178,7 @@ class Classroom:
     def _set_up(self):
         """Do what the role does. Only the creation of the assigned accounts is simulated."""
         node = self._node
+        self._notice_new_class()
         statuses = dict.fromkeys(self._students, "Enrolled") | self._statuses
         rows = [",".join([*person.details.values(), status]) for person, status in statuses.items()]
         self._random.shuffle(rows)
@@ -203,6 +207,15 @@ class Classroom:
         assert handout.keys() == {one.details["Email"] for one in self._students}, "the handout is wrong"
         for student in self._students:
             self._log_in(handout[student.details["Email"]], student)
+
+    def _notice_new_class(self):
+        """If most people leave an unnamed class and most are new, other people take the numbered accounts."""
+        people = {*self._students, *self._seats}
+        changes = ((self._latest - people, self._latest), (people - self._classmates, people))
+        if not self._class and all(len(part) > max(1, len(whole) / 2) for part, whole in changes):
+            self._seats, self._classmates = [Person({}) for _ in self._seats], set()
+        self._latest = {*self._students, *self._seats}
+        self._classmates |= self._latest
 
     def _follow_moved_homes(self, paths):
         """The node and the judge know files by their paths. `paths` has the homes' earlier ones, by inode."""

@@ -223,6 +223,17 @@ def test_group_with_new_members_is_the_same_group_only_in_the_same_class(site, c
     assert site.list_readers("plan") == readers
 
 
+def test_team_of_a_replaced_roster_does_not_get_the_files_although_the_class_has_kept_its_name(site):
+    site.start("first", {number: invent(number) for number in (0, 1)}, name="physics", team=[0])
+    lab = site.create(site.home / "lab", "", 0o770, gid=TEAM_GID)
+    site.create(lab / "a.txt", "", 0o664, "plan", TEAM_GID)
+    site.back_up()
+    shutil.rmtree(lab)
+    site.start("first", {number: invent(number) for number in (2, 3)}, name="physics", team=[2])
+    site.restore()
+    assert site.list_readers("plan") == set()
+
+
 def test_team_of_a_later_class_does_not_get_files_that_were_restored_before_it_had_members(site):
     site.start("first", {"John": JOHN}, team=["John"])
     lab = site.create(site.home / "lab", "", 0o770, gid=TEAM_GID)

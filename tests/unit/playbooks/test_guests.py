@@ -324,6 +324,56 @@ def test_name_alone_identifies_a_student_only_in_the_same_class(assign):
     assert "in a `Username` column" in assign.output
 
 
+SPRING = ["Wei Li", "Ada Lovelace", "Alan Turing", "Grace Hopper"]
+FALL = ["Wei Li", "Emmy Noether", "Kurt Goedel"]
+
+
+@pytest.mark.parametrize("names", [("", ""), ("physics", "physics"), ("", "fall"), ("spring", "fall")])
+def test_replaced_roster_gives_no_namesake_an_account_of_the_previous_class(assign, names):
+    first, second = ({"class": name} for name in names)
+    spring = assign(SPRING, **first)
+    request = {"guests": convert_guests(FALL), **second}
+    assert guests.revoke("first", request)["guests"]["current"] == {}
+    fall = assign(FALL, **second)
+    assert "wei-li2, because wei-li was in another class" in assign.output
+    assert assign(FALL, **second) == fall
+    assert assign(SPRING, **second) == spring  # it was the wrong file
+    assert assign(FALL, **second) == fall
+    late = assign([*FALL, "Alan Turing"], **second)
+    assert late.items() > fall.items()
+    assert {*late.values()}.isdisjoint(spring.values())
+
+
+def test_advice_gives_a_student_who_repeats_the_course_their_account_back(assign):
+    spring = assign(SPRING)
+    assign(FALL)
+    assert "enter wei-li in a `Username` column" in assign.output
+    claimed = assign(["Name,Username", "Wei Li,wei-li", "Emmy Noether,", "Kurt Goedel,"])
+    assert claimed["wei-li"] == spring["wei-li"]
+    assert "wei-li2" not in claimed
+
+
+@pytest.mark.parametrize(
+    "edited",
+    [
+        SPRING[:1],
+        [*SPRING, *(f"Student {letter * 3}" for letter in "abcdefghi")],
+        [*SPRING[:2], "Emmy Noether", "Kurt Goedel", "Sofia Kovalevskaya"],
+        ["Wei Li", "Emmy Noether"],
+    ],
+    ids=["most leave", "many join", "half leave and more join", "most leave and one joins"],
+)
+def test_edited_roster_keeps_the_accounts_of_those_who_stay_or_return(assign, edited):
+    spring = assign(SPRING)
+    assert assign(edited)["wei-li"] == spring["wei-li"]
+    assert assign([*edited[:-1], *SPRING]).items() >= spring.items()
+
+
+def test_shared_numbers_do_not_make_a_class_the_same_for_a_namesake(assign):
+    before = assign(["Wei Li", "team1", "team2"])
+    assert before["wei-li"] not in assign(["Wei Li", "team1", "team2"], cluster="second").values()
+
+
 @pytest.mark.parametrize("old", ["John Smith,john@a.example", "john@a.example"])
 def test_user_name_does_not_claim_an_account_whose_name_an_earlier_class_derived(assign, old):
     before = assign([old])

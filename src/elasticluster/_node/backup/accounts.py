@@ -13,10 +13,16 @@ from elasticluster._node.backup.repository import STATE, Repository, Snapshot
 from elasticluster.playbooks.roles.common.files.classes import get_class, list_variants
 from elasticluster.playbooks.roles.common.files.guests import DIRECTORY, PEOPLE, load
 from elasticluster.playbooks.roles.common.files.matching import IDENTIFIERS, Matcher
-from elasticluster.playbooks.roles.common.files.owners import FIRST_GUEST_UID, HOME, PLACEHOLDER, PREFIX, find
+from elasticluster.playbooks.roles.common.files.owners import (
+    FIRST_GUEST_UID,
+    FIRST_SPARE_ID,
+    HOME,
+    PLACEHOLDER,
+    PREFIX,
+    find,
+)
 
 MANIFEST = STATE / "accounts.json"
-FIRST_SPARE_ID = 55000  # above the guests, and within the range that setup reserves
 
 
 def describe_accounts(login: str) -> dict[str, Any]:
@@ -124,6 +130,10 @@ def _is_same_group(
     guests = {member for member in members if old["users"].get(member, {}).get("person")}
     if "members" in old and guests and guests.isdisjoint(successors):  # its next members would be strangers
         return False
+    if "members" in old:  # a replaced roster moves the previous guests out of a named class
+        moved = (new["users"][successors[name]]["person"] for name in guests & successors.keys())
+        if any(person and person["class"] not in classes for person in moved):
+            classes = set()
     joined = (
         new["users"].get(member, {}) for member in new["members"].get(name, ()) if member not in earlier
     )

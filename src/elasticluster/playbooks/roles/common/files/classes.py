@@ -1,17 +1,24 @@
 # ruff: noqa: INP001 - runs on nodes
-"""Keep the numbered guests of successive classes apart.
+"""Keep the guests of successive classes apart.
 
-Nothing but its class tells one ``guest01`` from the next. Each assignment therefore records the name of its
-class, which is ``common_class`` if that is set, and is otherwise derived from the cluster's UUID.
+Nothing but its class tells one ``guest01`` or Wei Li from the next. Each assignment therefore records the
+name of its class, which is ``common_class`` if that is set, and is otherwise derived from the cluster's UUID.
 """
 
 from __future__ import annotations
 
 import itertools
-from collections.abc import Container, Iterator, Mapping
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Mapping
 from pathlib import Path
 
-from elasticluster.playbooks.roles.common.files.matching import Entry, is_in_other_class, is_numbered
+from elasticluster.playbooks.roles.common.files.matching import (
+    SKIPPED,
+    Entry,
+    Matcher,
+    is_in_other_class,
+    is_numbered,
+)
 from elasticluster.playbooks.roles.common.files.owners import PREFIX, File, join
 
 
@@ -32,24 +39,66 @@ def get_class(entry: Entry) -> str:
     return str(entry.get("class") or derive_class(entry["cluster"]))
 
 
-def choose_class(entries: dict[str, Entry], cluster: str, name: str) -> str:
-    """Return the class that a cluster's guests belong to, and fill in that of each entry.
+def choose_class(entries: dict[str, Entry], cluster: str, name: str, rows: list[Entry]) -> str:
+    """Return the class that a roster's `rows` belong to, and fill in that of each entry.
 
-    Without a `name`, a class lasts until its last guest is removed or its cluster is stopped. A new `name`
-    begins a new class, unless the running one has none yet.
+    Without a `name`, a class lasts until its last guest is removed, its roster is replaced or its cluster is
+    stopped. A new `name` begins a new class, unless the running one has none yet. If a roster is replaced
+    under the same `name`, only the numbered guests stay in that class.
     """
     for entry in entries.values():
         entry["class"] = get_class(entry)
     known = {entry["class"] for entry in entries.values()}
+    unused = next(label for label in list_variants(derive_class(cluster)) if label not in known)
+    if name in known:
+        if is_replaced(entries, cluster, name, rows):
+            rename_class([entry for entry in entries.values() if not is_numbered(entry)], name, unused)
+        return name
     current = (entry for entry in entries.values() if entry["active"] and entry["cluster"] == cluster)
     running = str(next((entry["class"] for entry in current), ""))
-    if not name:
-        return running or next(label for label in list_variants(derive_class(cluster)) if label not in known)
-    if name not in known and running.startswith(derive_class(cluster)):
-        for entry in entries.values():
-            if entry["class"] == running:
-                entry["class"] = name
-    return name
+    if not running or is_replaced(entries, cluster, running, rows):
+        return name or unused
+    if name and running.startswith(derive_class(cluster)):
+        rename_class([*entries.values()], running, name)
+    return name or running
+
+
+def is_replaced(entries: dict[str, Entry], cluster: str, label: str, rows: list[Entry]) -> bool:
+    """Return whether most of a class has left, and most of the roster is new to it.
+
+    An ordinary edit does at most one of these, unless it exchanges the only student.
+    """
+    members = {name: entry for name, entry in entries.items() if entry["class"] == label}
+    latest = {name for name in members if members[name]["active"]} or {*members}
+    matcher = Matcher(members, cluster)
+    known, newcomers = matcher.match([{**row, "class": label} for row in rows])
+    leavers = latest - known.keys() - matcher.held.keys()
+    have_most_left = len(leavers) > max(1, len(latest) / 2)
+    return have_most_left and len(newcomers) > max(1, count_people(rows) / 2)
+
+
+def count_people(rows: list[Entry]) -> int:
+    return sum(SKIPPED not in row for row in rows)
+
+
+def rename_class(entries: list[Entry], old: str, new: str) -> None:
+    move_memberships(entries, old, new)
+    for entry in entries:
+        if entry["class"] == old:
+            entry["class"] = new
+
+
+def move_memberships(entries: Iterable[Entry], old: str, new: str) -> None:
+    """Pass a class's groups on to another class; see teams.py."""
+    for groups in (entry.get("groups", {}) for entry in entries):
+        groups.update({gid: new for gid, label in groups.items() if label == old})
+
+
+def continue_class(entries: dict[str, Entry], known: Iterable[str], label: str, rows: list[Entry]) -> None:
+    """If the `known` accounts of one class make up most of the roster, let them keep their groups."""
+    for earlier, count in Counter(entries[name]["class"] for name in known).items():
+        if count > count_people(rows) / 2:
+            move_memberships(entries.values(), earlier, label)
 
 
 class Handover:

@@ -31,6 +31,7 @@ from elasticluster.playbooks.roles.common.files.classes import (
     Handover,
     add_number,
     choose_class,
+    continue_class,
     get_class,
     list_class_warnings,
 )
@@ -51,6 +52,7 @@ from elasticluster.playbooks.roles.common.files.owners import (
     list_groups,
     list_users,
 )
+from elasticluster.playbooks.roles.common.files.teams import Teams, assume_memberships
 
 HOME = Path("/home")
 DIRECTORY = ".elasticluster"
@@ -360,7 +362,7 @@ def list_advice(matcher: Matcher, unmatched: list[str], added: dict[str, Entry])
         if advice := matcher.advise(person, unmatched):
             yield (
                 f"{person.get('name') or person.get('email', 'A guest')} has the new account {name}, because "
-                f"their details differ from those of {advice[0]}. If this is the same person, {advice[1]}."
+                f"{advice[0]}. If this is the same person, {advice[1]}."
             )
 
 
@@ -397,9 +399,10 @@ def revoke(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     entries, guests = load(PEOPLE), list_accounts(cluster)
     if not (entries and guests):
         return {"changed": False}
-    label = choose_class(entries, cluster, request.get("class", ""))
+    people = read_people(request)
+    label = choose_class(entries, cluster, request.get("class", ""), people)
     matcher = Matcher(entries, cluster)
-    known, _ = matcher.match([{**person, "class": label} for person in read_people(request)])
+    known, _ = matcher.match([{**person, "class": label} for person in people])
     removed = guests["current"].keys() - known.keys() - matcher.held.keys()
     guests["former"].update({name: guests["current"].pop(name) for name in removed})
     return {"changed": save(ACCOUNTS, {"cluster": cluster, "guests": guests}, 0o644), "guests": guests}
@@ -417,11 +420,13 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     check_others(entries, request["users"])
     taken = {*request["users"], *request["groups"], *list_groups()}
     renamed = rename_displaced(entries, cluster, {*taken, *survey.homes})
-    class_name = choose_class(entries, cluster, request.get("class", ""))
+    class_name = choose_class(entries, cluster, request.get("class", ""), people)
+    assume_memberships(entries.values(), survey)
     matcher = Matcher({**entries}, cluster)
     known, new = matcher.match([{**person, "class": class_name} for person in people])
     if matcher.ambiguous:
         sys.exit(f"common_guests: {matcher.held[matcher.ambiguous[0]]}")
+    continue_class(entries, known, class_name, people)
     doubts = [*list_doubts(matcher, entries, known)]
     unmatched = [name for name in entries if name not in known and has_details(entries[name])]
     handover = Handover(entries, HOME, survey.homes, {*taken, *list_users()})
@@ -445,11 +450,13 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     for name, person in {**known, **added}.items():
         entries[name] = {
             "key": secrets.token_hex(8),
+            "groups": {},
             **entries.get(name, {}),
             **select_details(person),
             "active": True,
             "cluster": cluster,
         }
+    warnings += Teams(entries, request["groups"], HOME).apply(volumes, request.get("mounts", []))
     ours = [(name, entry) for name, entry in entries.items() if entry["cluster"] == cluster]
     guests = {
         label: {name: entry["uid"] for name, entry in ours if entry["active"] == is_active}

@@ -212,17 +212,21 @@ class Matcher:
         return bool(different) and same in ({"login"}, {"id"})
 
     def advise(self, person: Entry, unmatched: list[str]) -> tuple[str, str] | None:
-        """Return an unmatched account that may be a new person's after all, and how to get it back."""
+        """If an unmatched account may be a new person's after all, return why it is not, and the remedy."""
         unmatched = [name for name in unmatched if not is_in_other_class(person, self._entries[name])]
         for name in unmatched:
             if person.get("login") == name or share_identifier(person, self._entries[name]):
-                return name, (
+                return f"their details differ from those of {name}", (
                     "restore the old row and run `setup`. Then change one detail at a time, keep a word of "
                     "the name in each step, and run `setup` after each"
                 )
         for name in sorted(unmatched, key=lambda name: name not in self._current):
             if person["words"] == self._words[name]:
-                return name, f"enter {name} in a `Username` column, and run `setup` again"
+                is_namesake = agree(person, self._entries[name]) and self._is_namesake(person, name)
+                reason = f"their details differ from those of {name}"
+                if is_namesake:
+                    reason = f"{name} was in another class"
+                return reason, f"enter {name} in a `Username` column, and run `setup` again"
         return None
 
     def _list_rules(self) -> list[Callable[[Entry, str], bool]]:

@@ -33,6 +33,7 @@ MOUNTS = Path("/proc/self/mounts")
 HOST_CLAIM = Path("/var/lib/elasticluster-host")
 PLACEHOLDER, PREFIX = "Reserved by ElastiCluster", "former-"  # also in elasticluster_accounts
 FIRST_GUEST_UID = 20001  # likewise
+FIRST_SPARE_ID = 55000  # for files whose owners are gone: above the guests, but low enough to be reserved
 FIRST_REGULAR_ID, LAST_AUTOMATIC_ID, NOBODY = 1000, 60000, 65534
 MAX_FILES = 20_000  # examined on each file system, nearest to its top first
 MAX_LISTED = 10
@@ -64,6 +65,10 @@ def find(lookup: Callable[[Any], Any], key: str | int) -> Any:
         return lookup(key)
     except KeyError:
         return None
+
+
+def has_group(gid: int) -> bool:
+    return bool(find(grp.getgrgid, gid))
 
 
 def is_placeholder(name: str) -> bool:
