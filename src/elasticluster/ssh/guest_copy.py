@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import json
 import os
 import posixpath
 import stat
@@ -18,6 +19,7 @@ from elasticluster.ssh.copy import Copier
 from elasticluster.ssh.transfer import Stream
 
 _HISTORIES = (".git", ".ipynb_checkpoints")  # an assignment's earlier versions often have the solutions
+_RECORDS = ".elasticluster-collected"  # beside the guests' directories, where no guest's file can replace it
 
 
 def hash_source(base: str, entry: Entry) -> str:
@@ -70,6 +72,7 @@ class GuestDownload(Copier):
     """Fetches a guest's files. A missing source is no error, and no copied link leads out of the copy.
 
     Nothing in the destination is replaced, because it may be marked, or be the version that was on time.
+    A record of the digests that the files arrived with tells the teacher's changes from the guest's.
 
     Attributes:
         has_files: after the copy, whether there was any file to fetch.
@@ -103,13 +106,23 @@ class GuestDownload(Copier):
         return super()._copy(pending, listing) if self.has_files else {}
 
     def _copy_entries(self, bases: Mapping[Entry, str]) -> dict[str, str]:
-        places = _Places(Path(self._destination), self._listing.entries)
+        record = Path(self._destination).parent / _RECORDS / f"{self._user}.json"
+        collected = _read_record(record)
+        places = _Places(Path(self._destination), self._listing.entries, collected)
         digests = self._hash_remote({entry: base for entry, base in bases.items() if places.has_rival(entry)})
         chosen = {entry: places.choose(entry, digests.get(entry, "")) for entry in bases}
         new = {entry: path for entry, path in chosen.items() if not os.path.lexists(places.root / path)}
         entries = [entry._replace(path=path) for entry, path in new.items()]
         targets, _ = copier.prepare(self._destination, entries, single=False)
         skipped = self._send({entry: bases[entry] for entry in new}, targets)
+        arrived = {path: digests.get(entry, "") for entry, path in chosen.items() if entry not in new}
+        for entry, path in new.items():
+            if stat.S_ISREG(entry.mode) and entry.path not in skipped:
+                (arrived[path],) = hash_files([(places.root / path, entry.size)])
+        updated = collected | {path: digest for path, digest in arrived.items() if digest}
+        if updated != collected:
+            record.parent.mkdir(exist_ok=True)
+            record.write_text(json.dumps(updated, indent=1))
         self.numbered += tuple(
             path
             for entry, path in new.items()
@@ -132,11 +145,19 @@ class GuestDownload(Copier):
         return reply
 
 
-class _Places:
-    """Finds a path in `root` for each of a guest's entries: an identical copy, or else a free name."""
+def _read_record(path: Path) -> dict[str, str]:
+    """Return the digest that each collected file arrived with. Without them, a marked file arrives again."""
+    try:
+        return dict(json.loads(path.read_bytes()))
+    except (FileNotFoundError, ValueError, TypeError):
+        return {}
 
-    def __init__(self, root: Path, entries: Collection[Entry]) -> None:
-        self.root = root
+
+class _Places:
+    """Finds a path in `root` for each of a guest's entries: where it was collected before, or a free name."""
+
+    def __init__(self, root: Path, entries: Collection[Entry], collected: Mapping[str, str]) -> None:
+        self.root, self._collected = root, collected
         self._directories = {Path(): Path()}
         self._taken = {copier.fold_path(entry.path) for entry in entries}
         for entry in entries:
@@ -145,14 +166,19 @@ class _Places:
 
     def has_rival(self, entry: Entry) -> bool:
         """Return whether only a file's digest can tell if it has been collected before."""
-        existing = itertools.takewhile(os.path.lexists, (self.root / name for name in self._list(entry)))
-        return stat.S_ISREG(entry.mode) and any(path.lstat().st_size == entry.size for path in existing)
+        existing = itertools.takewhile(lambda name: os.path.lexists(self.root / name), self._list(entry))
+        return stat.S_ISREG(entry.mode) and any(
+            str(name) in self._collected or (self.root / name).lstat().st_size == entry.size
+            for name in existing
+        )
 
     def choose(self, entry: Entry, digest: str = "") -> str:
-        paths = ((name, self.root / name) for name in self._list(entry))
-        return next(
-            str(name) for name, path in paths if not os.path.lexists(path) or _is_copy(path, entry, digest)
-        )
+        return next(str(name) for name in self._list(entry) if self._fits(name, entry, digest))
+
+    def _fits(self, name: Path, entry: Entry, digest: str) -> bool:
+        path = self.root / name
+        was_collected = self._collected.get(str(name)) == digest
+        return was_collected or not os.path.lexists(path) or _is_copy(path, entry, digest)
 
     def _list(self, entry: Entry) -> Iterator[Path]:
         """Yield the possible paths, without the numbered ones that the guest's other files need."""

@@ -98,7 +98,7 @@ def test_week_with_a_correction_a_late_student_and_a_missing_submission(course):
     result = course.collect("week1")
     assert (result.copied, result.skipped, result.untouched) == (("alan", "emmy"), ("ada",), ("emmy",))
     assert "Had nothing to collect (1 of 3): ada" in course.read(Warned)
-    assert sorted(path.name for path in Path("work").iterdir()) == ["alan", "emmy"]
+    assert sorted(path.name for path in Path("work").glob("[!.]*")) == ["alan", "emmy"]
     assert Path("work/alan/week1/task").read_text() == "answer"
 
     result = course.collect(["[Ww]eek*1/task", "week1/data.csv"])
@@ -113,20 +113,25 @@ def test_collecting_again_keeps_the_marks_and_the_version_that_was_on_time(cours
     Path("home/alan/week1/task").write_text("delayed")
     course.enroll("ada", "alan", "emmy")
     course.hand_out("week1")
-    assert course.collect("week1").numbered == {"ada": ("week1/task.1",), "alan": ("week1/task.1",)}
-    assert "Saved as week1/task.1, because your copy differs (2 of 3): ada, alan" in course.read(Warned)
+    assert course.collect("week1").numbered == {"alan": ("week1/task.1",)}
+    assert "Saved as week1/task.1, because your copy differs (1 of 3): alan" in course.read(Warned)
     files = {name: Path("work", name).read_text() for name in list_files("work") if "task" in name}
     assert files == {
         "ada/week1/task": "marked",
-        "ada/week1/task.1": "week1/task",
         "alan/week1/task": "on time",
         "alan/week1/task.1": "delayed",
         "emmy/week1/task": "week1/task",
     }
 
+    Path("work/alan/week1/task.1").write_text("delayed, and marked")
     before = list_files("work")
     assert not course.collect("week1").numbered
     assert list_files("work") == before
+
+    Path("home/ada/week1/task").write_text("revised")
+    Path("work/alan/week1/task.1").unlink()
+    assert course.collect("week1").numbered == {"ada": ("week1/task.1",), "alan": ("week1/task.1",)}
+    assert Path("work/ada/week1/task").read_text() == "marked"
 
 
 def test_no_link_directory_or_numbered_file_of_a_guest_replaces_a_collected_file(course):
@@ -134,7 +139,7 @@ def test_no_link_directory_or_numbered_file_of_a_guest_replaces_a_collected_file
     create("week1/notes", "week1/part/a")
     course.hand_out("week1")
     course.collect("week1")
-    before = {name: Path("work", name).read_text() for name in list_files("work")}
+    before = {name: Path("work", name).read_text() for name in list_files("work") if name.startswith("ada")}
     week = Path("home/ada/week1")
     (week / "task").unlink()
     (week / "task").symlink_to("data.csv")
@@ -248,7 +253,7 @@ def test_cluster_serves_the_others_despite_a_closed_home_and_awkward_files(cours
     create("home/alan/Week 1/task")  # the pattern now has two matches with one name
     with pytest.raises(ClusterError, match=r"2 of 3 guests.\nada: .*\nalan: "):
         cluster.download_from_guests("[Ww]eek*1/task", "work")
-    assert list_files("work") == {"emmy/task"}
+    assert list_files("work") == {"emmy/task", ".elasticluster-collected/emmy.json"}
 
 
 def test_guest_without_space_keeps_the_old_version_and_no_partial_file(course):
