@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.conf import Creator
+from elasticluster.config.clouds import cloud_account
+from elasticluster.config.configuration import Configuration
 from elasticluster.config.scan import scan_clouds
 from elasticluster.exceptions import ClusterConflict, ElastiClusterError, UsageError
-from elasticluster.model import Volume
+from elasticluster.model import ComponentRef, Volume
 from elasticluster.naming import printable
 from elasticluster.providers import AbstractCloudProvider
 
@@ -19,7 +22,7 @@ class Found:
     """A volume and the cloud it was found on.
 
     Attributes:
-        cloud: name of the cloud section.
+        cloud: name of the cloud section. Of several that reach the volume, this is its template's.
         cluster: name of the cluster that uses the volume, or empty.
     """
 
@@ -49,8 +52,12 @@ def survey(creator: Creator, clouds: Collection[str] = ()) -> Survey:
     owner = creator.create_repository().owner
     found: dict[tuple[str, str], Found] = {}
     results, silent = scan_clouds(creator.configuration, clouds, _list_with_cluster_names)
-    for name, _, provider, (volume, cluster) in results:  # several accounts may see the same volume
-        found.setdefault((volume.id, volume.uuid), Found(name, volume, cluster, provider))
+    declared = _find_declaring_clouds(creator.configuration) if results and not clouds else {}
+    for name, cloud, provider, (volume, cluster) in results:  # several sections may reach the same volume
+        key, account = (volume.id, volume.uuid), cloud_account(cloud)
+        sections = [ref.section for ref in declared.get(volume.name, ()) if cloud_account(ref) == account]
+        if sections or key not in found:
+            found[key] = Found(sections[0] if sections else name, volume, cluster, provider)
     entries = sorted(found.values(), key=lambda entry: (entry.cloud, entry.volume.name))
     return Survey(
         found=tuple(entry for entry in entries if entry.volume.owner == owner),
@@ -94,6 +101,18 @@ def find_adoptable(survey: Survey, name: str, owner: str) -> Found:
                 f"{CommandLine('volumes', '--remove', other.volume.id)}",
             )
     return entry
+
+
+def _find_declaring_clouds(configuration: Configuration) -> dict[str, list[ComponentRef]]:
+    """Return the clouds of the valid templates that declare each volume, by its name."""
+    clouds: dict[str, list[ComponentRef]] = {}
+    for name in configuration.template_names():
+        with contextlib.suppress(ElastiClusterError):
+            if configuration.section(f"cluster/{name}").get("volumes"):
+                template = configuration.template(name)
+                for volume in template.volumes:
+                    clouds.setdefault(volume.name, []).append(template.cloud)
+    return clouds
 
 
 def _list_with_cluster_names(provider: AbstractCloudProvider) -> list[tuple[Volume, str]]:

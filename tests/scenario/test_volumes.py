@@ -92,6 +92,16 @@ def test_start_killed_at_any_point_ends_with_one_formatted_volume(world):
     assert lifetime > 10
 
 
+@on("fake", "ec2")
+def test_volume_that_several_cloud_sections_reach_is_named_with_its_templates_cloud(world):
+    world.config["cloud/another"] = world.config["cloud/test"]
+    world.ok("start a")
+    stop(world)
+    assert "results: on test," in world.ok("volumes")
+    assert "results: on another," in world.ok("volumes --cloud another")
+    assert "on cloud test." in world.run("volumes --remove results --yes").output
+
+
 def test_volume_survives_renaming_the_host_and_user(world, monkeypatch):
     monkeypatch.setattr("elasticluster._util.host.read_machine_id", lambda: "1")  # containers have none
     world.ok("start a")
