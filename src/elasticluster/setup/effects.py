@@ -56,6 +56,7 @@ class ClusterView:
         groups: the canonical groups of each node kind.
         variables: the converted variables of each node kind, without the roles' defaults.
         users: the login users, additional users and guests of all kinds; None if only the nodes know them.
+        logins: the login users, if they are known.
         get_size: returns what is known of a kind's flavor, such as ``cpus``; None if it has no nodes and is
             not elastic.
         find_nfs_server: returns the node of another kind from which a kind mounts ``/home``, if one is known.
@@ -65,6 +66,7 @@ class ClusterView:
     groups: Mapping[str, Sequence[str]]
     variables: Mapping[str, Mapping[str, Json]]
     users: Collection[str] | None
+    logins: Collection[str] = ()
     get_size: SizeLookup
     find_nfs_server: Callable[[str], str] = lambda _kind: ""
 
@@ -144,7 +146,12 @@ class VariableEffects:
 
     def _build_view(self, kind: str, get_size: SizeLookup) -> ClusterView:
         return ClusterView(
-            kind=kind, groups=self._groups, variables=self._variables, users=self._users, get_size=get_size
+            kind=kind,
+            groups=self._groups,
+            variables=self._variables,
+            users=self._users,
+            logins=self._logins,
+            get_size=get_size,
         )
 
     def _is_custom(self, name: str) -> bool:

@@ -132,9 +132,11 @@ def _validate_uid(uid: Json) -> None:
 
 def _validate_users(users: Json) -> None:
     _dict_of(_optional(_validate_uid), _USER)(users)
-    uids = [str(uid) for uid in users.values() if uid is not None and not is_template(uid)]
-    _expect(len(set(uids)) == len(uids), "a different UID for each user")
-    fixed = {name: int(uid) for name, uid in users.items() if str(uid) in uids}
+    fixed = {name: int(uid) for name, uid in users.items() if uid is not None and not is_template(uid)}
+    holders: dict[int, str] = {}
+    for name, uid in fixed.items():
+        holder = holders.setdefault(uid, name)
+        _expect(holder == name, f"a different UID for '{name}', because {uid} belongs to '{holder}'")
     _expect(
         all((name == "root") == (uid == 0) for name, uid in fixed.items()), "UID 0 for root, and only root"
     )

@@ -63,6 +63,11 @@ def list_warnings(files, text):
         ("global_var_slurm_drivers=yes", "'slurm_worker'"),
         (f"{HUB}frontend_var_jupyterhub_https_port=8443", "jupyterhub_https"),
         (f"{HTTPS}frontend_var_jupyterhub_acme_email=a@example.org", "jupyterhub_domain"),
+        (f"{HUB}frontend_var_jupyterhub_teachers=debian", "'debian' may use sudo"),
+        (
+            f"{ALICE}global_var_common_admins=alice\n{HUB}frontend_var_jupyterhub_teachers=alice",
+            "'alice' may use sudo",
+        ),
     ],
 )
 def test_variable_without_effect_gets_one_warning(files, text, named):

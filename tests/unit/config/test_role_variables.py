@@ -54,6 +54,11 @@ def test_invalid_entry_is_rejected_without_showing_secrets(files, name, value):
     assert "hush" not in message
 
 
+def test_duplicate_uid_is_reported_with_its_holder(files):
+    [message] = find_errors(files, "common_users", "{alice: 2001, bob: 2002, carol: '02001'}")
+    assert "'carol', because 2001 belongs to 'alice'" in message
+
+
 @pytest.mark.parametrize(
     ("name", "value"),
     [

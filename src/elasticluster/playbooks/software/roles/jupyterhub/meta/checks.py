@@ -116,8 +116,14 @@ def _list_addresses(variables: Any) -> set[str]:
 
 
 def _check_teachers(teachers: list[str], cluster: Any) -> str:
-    addresses = _list_addresses(cluster.variables[cluster.kind])
+    variables = cluster.variables[cluster.kind]
+    addresses, admins = _list_addresses(variables), variables.get("common_admins")
     for teacher in teachers:
+        if teacher in cluster.logins or (isinstance(admins, list) and teacher in admins):
+            return (
+                f"{teacher!r} may use sudo, and therefore cannot be a teacher; "
+                "add an account without sudo to common_users, and name that one here"
+            )
         if "@" in teacher and "{{" not in teacher and teacher.lower() not in addresses:
             # A whole class shares its domain, so that does not make two addresses alike.
             names = difflib.get_close_matches(
