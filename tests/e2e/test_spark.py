@@ -1,12 +1,28 @@
 """Standalone Spark. The lifecycle suite covers its daily use."""
 
 import json
+import re
 
 import pytest
 from tests.lifecycle.driver import load_driver
+from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.slurm_template import TEMPLATE
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
+
+# Any class that keeps running will do as a driver. The worker has memory for only one of them at a time.
+SUBMIT = """
+spark-submit --deploy-mode cluster --supervise --driver-memory 700m \\
+    --class org.apache.spark.deploy.master.Master /opt/spark/jars/spark-tags*.jar --port 17077 2>&1
+"""
+APPLICATION = """
+cat >wait.py <<END
+import time, pyspark
+context = pyspark.SparkContext()
+time.sleep(3600)
+END
+setsid -f spark-submit --executor-memory 512m --total-executor-cores 1 wait.py </dev/null >wait.log 2>&1
+"""
 
 
 def test_health_check_ignores_the_configured_task_and_executor_sizes(new_user, engine):
@@ -17,5 +33,43 @@ def test_health_check_ignores_the_configured_task_and_executor_sizes(new_user, e
     user.configure(template.format(release=image, setup=setup, cluster="compute_nodes=1"))
     try:
         assert user.ok("start", "spark").endswith("is ready!\n")
+    finally:
+        user.run("stop", "--yes", "--force", "spark")
+
+
+def test_locking_an_account_ends_its_applications_and_its_drivers_in_cluster_mode(new_user, engine):
+    setup = "global_var_common_login_tools=no\nglobal_var_common_guests=2"
+    image = load_driver("spark").build_image(engine.api)
+    template = TEMPLATE.replace("slurm", "spark").replace("1cpu-1ram", "2cpu-2ram")
+    user = new_user("spark-lock")
+    user.configure(template.format(release=image, setup=setup, cluster="compute_nodes=1"))
+
+    def run_as(guest, script):
+        return user.ok("ssh", "spark", "--", f"sudo -iu {guest} sh -e", stdin=script)
+
+    def submit(guest):
+        return re.search(r"submitted as (\S+)", run_as(guest, SUBMIT))[1]
+
+    def list_work():
+        query = "import urllib.request as u; print(u.urlopen('http://localhost:8080/json/').read().decode())"
+        master = json.loads(user.ok("ssh", "spark", "--", "no_proxy='*' python3 -", stdin=query))
+        drivers = {driver["id"]: driver["state"] for driver in master["activedrivers"]}
+        return drivers | {app["user"]: app["state"] for app in master["activeapps"]}
+
+    try:
+        user.ok("start", "spark", timeout=1200)
+        run_as("guest02", APPLICATION)
+        running, waiting, other = map(submit, ("guest02", "guest02", "guest01"))
+        before = {"guest02": "RUNNING", running: "RUNNING", waiting: "SUBMITTED", other: "SUBMITTED"}
+        wait_for(lambda: list_work() == before, 180)
+
+        user.ok("config", "set", "spark", "global_var_common_guests=1")
+        result = user.run("setup", "spark", timeout=1200)
+        output = " ".join((result.stdout + result.stderr).split())
+        assert result.returncode == 0, output
+        assert f"Cancelled the running jobs of guest02 (IDs {waiting}, {running})" in output
+        wait_for(lambda: list_work() == {other: "RUNNING"})
+        processes = user.ok("ssh", "spark", "-n", "compute001", "--", "ps -wweo args")
+        assert [text in processes for text in (other, running, "ExecutorBackend")] == [True, False, False]
     finally:
         user.run("stop", "--yes", "--force", "spark")

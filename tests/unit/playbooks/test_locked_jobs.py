@@ -9,6 +9,7 @@ import pytest
 from elasticluster.playbooks.nodelib import Result
 from elasticluster.playbooks.roles.common.files import locked_jobs
 from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Scheduler, stop_jobs
+from elasticluster.playbooks.roles.matlab.files import lock as matlab
 from elasticluster.playbooks.roles.pbspro.files import lock as pbs
 from elasticluster.playbooks.roles.slurm.files import lock as slurm
 
@@ -56,6 +57,24 @@ def test_job_that_cannot_be_stopped_is_an_error_and_does_not_protect_the_others(
     with pytest.raises(SystemExit, match="jobs 2 of locked users: denied"):
         stop_jobs(["alan"], queue.scheduler)
     assert queue.states["1"] == "cancelled"
+
+
+@pytest.mark.requires("linux")
+def test_matlab_session_reports_the_cancelled_jobs_even_if_it_then_fails(tmp_path, monkeypatch, capsys):
+    program = tmp_path / "My MATLAB/bin/matlab"
+    program.parent.mkdir(parents=True)
+    program.write_text(
+        '#!/bin/sh\nfor user in $LOCK_USERS; do echo "cancelled ${#user} $user"; done\n'
+        'echo "lost $LOCK_MANAGER on $LOCK_HOST, with $MLM_LICENSE_FILE" >&2; exit 1\n'
+    )
+    program.chmod(0o755)
+    monkeypatch.setattr(matlab, "AS_MATLAB", ())
+    monkeypatch.setattr(matlab, "DEFINITION", tmp_path / "mjs_def.sh")
+    matlab.DEFINITION.write_text(f". '{tmp_path}/My MATLAB/toolbox/parallel/bin'/mjs_def.sh\n")
+    matlab.main("frontend001", "lab", "27000@a", "ada", "alan")
+    summary = json.loads(capsys.readouterr().out)["elasticluster_summary"]
+    assert [notice.partition(" of ")[2] for notice in summary["notices"]] == ["ada (ID 3).", "alan (ID 4)."]
+    assert "ada, alan: lost lab on frontend001, with 27000@a." in summary["warnings"][0]
 
 
 def test_openpbs_holds_whole_arrays_and_cancels_their_running_subjobs(monkeypatch):

@@ -1,0 +1,6 @@
+---
+- name: Kill the locked users' Spark drivers
+  elasticluster_script:
+    name: lock.py
+    args: ["{{ elasticluster_locked }}"]
+    json: true
