@@ -1,6 +1,7 @@
 """This client works with the frontend and node-side programs that a release installed; see README.md."""
 
 import json
+import os
 import re
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from tests.support.released.record import RELEASES, mark_slow
 from tests.support.released.running import HOUR
 from tests.support.released.simulated_site import START, create_site
 
+from elasticluster._node.files import copier
 from elasticluster.cluster._frontend.bundle import bundle_software
 from elasticluster.model import InstanceState
 
@@ -62,17 +64,6 @@ def get_software(site):
     return (site.frontend.root / CURRENT[1:]).readlink()
 
 
-def run_upgrading_if_required(site, command):
-    """A frontend with an older record version accepts changes only after the `setup` that the error names."""
-    before = dict(site.instances)
-    result = site.run(command)
-    if "earlier release" not in result.output or not result.code:
-        return result
-    assert site.instances == before
-    site.ok(result.find_command("setup"))
-    return site.run(command)
-
-
 def leave_pending_upload(machine):
     """Leave a file in rclone's cache, which the bucket will reject."""
     cache = machine.output(
@@ -98,6 +89,34 @@ def test_status_logs_and_usage_report_what_the_frontend_did_while_the_client_was
     assert read_usage(site)["cost"] == pytest.approx(SPENT + 4, abs=0.01)
 
 
+def test_ssh_logs_in_to_a_worker_that_the_frontend_has_added(site, monkeypatch):
+    argv = []
+    monkeypatch.setattr(os, "execvpe", lambda _program, args, _environment: argv.extend(args))
+    site.ok("ssh a --node compute001 -- hostname")
+    assert (argv[0], argv[-1]) == ("ssh", "hostname")
+    assert site.read_remote_record().node("compute001").address in " ".join(argv)
+
+
+def test_cp_copies_in_both_directions(site, monkeypatch):
+    monkeypatch.setattr(copier, "has_rsync", lambda: False)  # rsync needs a real SSH server
+    (site.home / "data.txt").write_text("data\n")
+    site.ok("cp data.txt a:")
+    assert site.frontend.read("/home/admin/data.txt") == "data\n"
+    site.ok("cp a:data.txt copy.txt")
+    assert (site.home / "copy.txt").read_text() == "data\n"
+
+
+def test_extend_reaches_the_nodes_and_the_frontends_record_without_upgrading_it(site):
+    software = get_software(site)
+    site.ok("extend a 48h")
+    expires = site.json("status a")["limits"]["expires"]
+    assert expires > START + 24 * HOUR
+    assert site.read_served_record()["timers"]["expires"] == expires
+    for name in ("frontend001", "compute001"):
+        assert f"{expires:.0f} lifetime" in site.machine(name).read("/var/lib/elasticluster-limits/deadlines")
+    assert get_software(site) == software
+
+
 def test_stop_deletes_everything_and_keeps_the_frontends_history(site, sample):
     leave_pending_upload(site.machine("compute001"))
     assert "/results/only-copy" in site.ok("stop a --yes --force")
@@ -109,7 +128,7 @@ def test_stop_deletes_everything_and_keeps_the_frontends_history(site, sample):
 def test_worker_is_removed_only_after_its_uploads_and_the_budget_then_lasts_longer(site):
     site.world.nodes.schedulers["a"].finish_jobs()
     pending = leave_pending_upload(site.machine("compute001"))
-    result = run_upgrading_if_required(site, "remove-node a compute001 --yes")
+    result = site.run("remove-node a compute001 --yes")
     assert result.code
     assert "/results/only-copy" in result.output
     assert len(site.instances) == 2
@@ -122,8 +141,7 @@ def test_worker_is_removed_only_after_its_uploads_and_the_budget_then_lasts_long
 
 
 def test_resize_tells_the_frontend_and_moves_the_budget_deadline_on_old_and_new_nodes(site):
-    result = run_upgrading_if_required(site, "resize a --add 2:compute --yes")
-    assert result.code == 0, result.output
+    site.ok("resize a --add 2:compute --yes")
     nodes = site.read_served_record()["nodes"]
     assert {node["instance_id"] for node in nodes} == site.instances.keys()
     assert len(nodes) == 4

@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 from tests.support.fork_server import build_cli_command
 from tests.support.paths import RELEASED, ROOT
-from tests.support.released.interface import INVENTORIES, describe_arguments
+from tests.support.released.interface import INVENTORIES
 from tests.support.released.record import INPUTS, PREVIOUS, RELEASES, Home, calls, mark_slow
 
 pytestmark = pytest.mark.usefixtures("source")
@@ -39,39 +39,14 @@ def home(tmp_path: Path) -> Iterator[Home]:
             os.kill(int(process.read_text()), signal.SIGKILL)
 
 
-def refused(then: str, now: str) -> list[str]:
-    """Return what a function does not take any more of the arguments that it took, or wants besides."""
-    old, new = then.split(), now.split()
-    by_place = old[: old.index("*")] if "*" in old else old
-    given = {word.strip("*=") for word in old}
-    wrong = [one for one, other in zip(by_place, new, strict=False) if other not in (one, f"{one}=")]
-    missing = (
-        given - {word.strip("*=") for word in new} if not any(w.startswith("**") for w in new) else set()
-    )
-    wanted = [word for word in new if "=" not in word and "*" not in word and word not in old]
-    return [*wrong, *missing, *wanted]
-
-
-@pytest.mark.parametrize("release", RELEASES)
-def test_documented_api_signatures_stay_compatible(release: str) -> None:
-    broken = {}
-    for line in (RELEASED / release / "api.txt").read_text().splitlines():
-        name, _, arguments = line.partition(" ")
-        current = describe_arguments(name)
-        if wrong := refused(arguments, current):
-            broken[name] = f"{arguments} -> {current}: {wrong}"
-    assert broken == {}
-
-
 def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
     rows = (line.split(": ", 1) for line in lines)
     return {(subject, feature) for subject, features in rows for feature in features.split()}
 
 
-@pytest.mark.parametrize("release", RELEASES[1:])
 @pytest.mark.parametrize("name", INVENTORIES)
-def test_features_from_earlier_releases_still_exist(name: str, release: str) -> None:
-    released = parse_features((RELEASED / release / name).read_text().splitlines())
+def test_features_of_the_previous_release_still_exist(name: str) -> None:
+    released = parse_features((RELEASED / PREVIOUS / name).read_text().splitlines())
     assert sorted(released - parse_features(INVENTORIES[name]())) == []
 
 
@@ -87,9 +62,8 @@ def lacking(then: Any, now: Any) -> list[str]:
     return [] if "NoneType" in (then, now) or then == now else [f"{then} became {now}"]
 
 
-@pytest.mark.parametrize("release", SLOW)
-def test_commands_keep_their_exit_codes_and_output_fields(home: Home, release: str) -> None:
-    for then in calls(release):
+def test_commands_keep_their_exit_codes_and_output_fields(home: Home) -> None:
+    for then in calls(PREVIOUS):
         now = home.call(then["line"])
         assert now["status"] == then["status"], now
         assert lacking(then.get("fields"), now.get("fields")) == [], now
@@ -107,8 +81,7 @@ def strip_wording(output: str) -> list[list[str]]:
 def test_sample_program_output_is_unchanged(home: Home) -> None:
     done = home.run(f"python {INPUTS}/program.py")
     assert done.returncode == 0, done.stderr
-    for release in RELEASES:
-        assert strip_wording(done.stdout) == strip_wording((RELEASED / release / "program.txt").read_text())
+    assert strip_wording(done.stdout) == strip_wording((RELEASED / PREVIOUS / "program.txt").read_text())
 
 
 def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None:

@@ -19,11 +19,12 @@ from typing import Any
 
 import pytest
 from tests.support.paths import RELEASED
-from tests.support.released.interface import INVENTORIES, api
+from tests.support.released.interface import INVENTORIES
+from tests.support.released.public_api import describe_arguments, list_public_names
 
 INPUTS = Path(__file__).parent
-RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5", "93bb03a7")
-PREVIOUS = "93bb03a7"  # the release that most users upgrade from
+RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5", "6ca761e9")
+PREVIOUS = "6ca761e9"  # the release whose manual is promised
 
 
 def mark_slow(releases, in_ci=(PREVIOUS,)):
@@ -88,7 +89,7 @@ def record(release: str, home: Home) -> None:
     (target / "storage").mkdir(exist_ok=True)
     for name, inventory in INVENTORIES.items():
         (target / name).write_text("\n".join(sorted(set(inventory()))) + "\n")
-    lines = [f"{name} {arguments}".rstrip() for name, arguments in api().items()]
+    lines = [f"{name} {describe_arguments(name)}".rstrip() for name in list_public_names()]
     (target / "api.txt").write_text("\n".join(lines) + "\n")
     done = [json.dumps(home.call(call["line"])) for call in calls(release)]
     (target / "calls.jsonl").write_text("\n".join(done) + "\n")
