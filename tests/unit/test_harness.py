@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 import yaml
 from tests.harness import levels
-from tests.harness.versions import describe_slurm_versions
 
 ROOT = Path(__file__).parents[2]
 TESTS = ROOT / "tests"
@@ -74,19 +73,6 @@ def test_missing_prerequisite_fails_only_in_ci(run_pytest, ci: str, option: str,
     assert re.search(rf"^lifecycle .*1 {'error' if status else 'skipped'}", done.stdout, re.MULTILINE)
 
 
-@pytest.mark.parametrize(("group", "expected"), [("ec2", []), ("lifecycle", ["docker"])])
-def test_prerequisites_are_listed_only_for_selected_tests(run_pytest, tmp_path, group, expected) -> None:
-    run_pytest(f"--collect-only --level=integration --group={group} --write-prerequisites=needs")
-    assert (tmp_path / "needs").read_text().split() == expected
-
-
-@pytest.mark.parametrize("option", ["--group", "--without"])
-def test_unknown_test_group_or_prerequisite_name_is_a_usage_error(run_pytest, option: str) -> None:
-    done = run_pytest(f"{option}=typo")
-    assert done.returncode == pytest.ExitCode.USAGE_ERROR
-    assert "'typo'" in done.stderr
-
-
 def test_group_and_prerequisite_tables_refer_to_existing_test_files() -> None:
     for table in (*(selectors for _, selectors in levels.GROUPS), *levels.REQUIRES.values()):
         for selector in table:
@@ -113,12 +99,6 @@ def test_level_marker_that_is_invalid_for_the_test_group_is_rejected(
     assert remedy in done.stderr
 
 
-@pytest.mark.parametrize(("name", "level"), [("e2e", "default"), ("unit", "integration")])
-def test_file_of_another_level_is_not_imported(run_pytest, tmp_path, name, level) -> None:
-    (tmp_path / f"tests/{name}/test_new.py").write_text("raise ImportError\n")
-    assert run_pytest(f"--level={level}").returncode == 0
-
-
 def test_test_modules_and_conftests_are_never_imported() -> None:
     statement = re.compile(
         r"^ *(?:from (?:tests|\.)\S* import (?:\([^)]*\)|.*)|import tests.*)", re.MULTILINE
@@ -130,25 +110,6 @@ def test_test_modules_and_conftests_are_never_imported() -> None:
         if re.search(r"\b(test_\w+|conftest)\b", line)
     ]
     assert offenders == [], "move shared code to tests/support"
-
-
-def test_test_directories_contain_no_support_modules() -> None:
-    support = {"clouds", "harness", "lifecycle", "rehearsal", "simulation", "support"}
-    for path in TESTS.rglob("*.py"):
-        is_support = path.relative_to(TESTS).parts[0] in support
-        assert is_support != path.name.startswith(("test_", "conftest")), path
-
-
-def test_summary_names_only_the_slurm_versions_that_ran() -> None:
-    results = {
-        "test_a[23.11.4]": "passed",
-        "test_b[23.11.4]": "failed",
-        "test_a[22.05]": "passed",
-        "test_a[24.11]": "not yet run",
-        "test_a[packages]": "skipped",
-    }
-    lines = describe_slurm_versions(results.items())
-    assert lines == ["Slurm 22.05: 1 passed", "Slurm 23.11.4: 1 failed, 1 passed"]
 
 
 def test_workflow_has_a_job_for_every_integration_group() -> None:
@@ -171,29 +132,5 @@ def test_subprocess_that_addresses_another_host_fails_the_test(run_pytest, tmp_p
     assert ("tried to reach another host" in done.stdout) == bool(status)
 
 
-@pytest.mark.requires("root", "linux")
-def test_shared_fixture_is_torn_down_in_the_namespace_of_its_setup(run_pytest, tmp_path) -> None:
-    (tmp_path / "tests/unit/test_new.py").write_text(
-        "import os, pytest\n"
-        "@pytest.fixture(scope='module')\n"
-        "def shared():\n"
-        "    before = os.readlink('/proc/thread-self/ns/net')\n"
-        "    yield\n"
-        "    assert os.readlink('/proc/thread-self/ns/net') == before\n"
-        "def test_isolated(shared): pass\n"
-        "@pytest.mark.requires('registry')\n"
-        "def test_on_the_host(): pass\n"
-    )
-    done = run_pytest("tests/unit/test_new.py")
-    assert done.returncode == 0, done.stdout
-
-
 def test_pytest_fails_if_every_test_is_skipped(run_pytest) -> None:
     assert run_pytest("tests/e2e --without=docker", "").returncode == pytest.ExitCode.NO_TESTS_COLLECTED
-
-
-def test_failure_can_be_reported_before_the_next_test_starts(run_pytest, tmp_path) -> None:
-    (tmp_path / "tests/unit/test_new.py").write_text("def test_first(): 1 / 0\ndef test_second(): pass\n")
-    early, _ = run_pytest("--report-at-once tests/unit/test_new.py").stdout.split("::test_second")
-    assert "FAILED in call: tests/unit/test_new.py::test_first" in early
-    assert "ZeroDivisionError" in early

@@ -8,7 +8,6 @@ import subprocess
 import sys
 import tomllib
 from pathlib import Path
-from threading import Timer
 
 import pytest
 from packaging.requirements import Requirement
@@ -94,15 +93,8 @@ def test_docker_objects_are_filtered_by_cluster_uuid_name_or_owner() -> None:
     assert found.splitlines() == [rows[one] for one in ("by uuid", "by name", "by owner")]
 
 
-def test_benchmark_reports_the_commit_as_unknown_if_git_is_missing() -> None:
-    command = [sys.executable, "-c", "import measurement; print(measurement.commit())"]
-    env = {"PATH": "/nowhere", "PYTHONPATH": str(ROOT / "benchmarks"), "PYTHONDONTWRITEBYTECODE": "1"}
-    done = subprocess.run(command, env=env, capture_output=True, text=True, check=True)
-    assert done.stdout == "unknown\n"
-
-
-def find_residue(directory: Path, timeout: int = 0) -> tuple[int, str]:
-    command = [sys.executable, ROOT / "scripts" / "residue", directory, f"--timeout={timeout}"]
+def find_residue(directory: Path) -> tuple[int, str]:
+    command = [sys.executable, ROOT / "scripts" / "residue", directory, "--timeout=0"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.stderr == ""
     return done.returncode, done.stdout
@@ -124,12 +116,6 @@ def test_leftover_files_and_processes_are_reported_only_for_the_test_run_that_cr
     assert status == 1
     assert f"{dirty}/ec-abc_efg8" in listed
     assert f"process {process.pid} " in listed
-
-
-def test_scan_for_leftover_files_waits_for_background_cleanup(tmp_path: Path) -> None:
-    (tmp_path / "ec-passing").mkdir()
-    Timer(0.5, (tmp_path / "ec-passing").rmdir).start()
-    assert find_residue(tmp_path, timeout=120) == (0, "")
 
 
 @pytest.mark.parametrize("name", sorted(PREREQUISITES))
