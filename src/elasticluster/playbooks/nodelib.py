@@ -71,6 +71,48 @@ def output(*command: str, timeout: float = 10, stdin: str = "") -> str:
     return result.stdout
 
 
+def replace_file(
+    path: Path,
+    content: str | bytes,
+    mode: int | None = None,
+    *,
+    owner: tuple[int, int] | None = None,
+    keep_time: bool = False,
+) -> None:
+    """Replace a file atomically and durably. A symbolic link is replaced, not followed.
+
+    Without `mode`, the umask applies. `keep_time` keeps the old file's modification time.
+    """
+    new = path.with_name(f".{path.name}.{os.getpid()}.new")
+    new.unlink(missing_ok=True)
+    descriptor = os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if mode is None else mode)
+    try:
+        with os.fdopen(descriptor, "wb") as file:
+            if owner:
+                os.fchown(descriptor, *owner)
+            if mode is not None:
+                os.fchmod(descriptor, mode)
+            file.write(content.encode() if isinstance(content, str) else content)
+            file.flush()
+            if keep_time and path.exists():
+                os.utime(descriptor, ns=(path.stat().st_atime_ns, path.stat().st_mtime_ns))
+            os.fsync(descriptor)
+        new.replace(path)
+    finally:
+        new.unlink(missing_ok=True)
+
+
+def update_file(
+    path: Path, content: str | bytes, mode: int | None = None, *, keep_time: bool = False
+) -> bool:
+    """Like :func:`replace_file`, but only if the content differs. Return whether it did."""
+    data = content.encode() if isinstance(content, str) else content
+    if path.is_file() and not path.is_symlink() and path.read_bytes() == data:
+        return False
+    replace_file(path, data, mode, keep_time=keep_time)
+    return True
+
+
 def poll(query: Callable[[], T], timeout: float, until: Callable[[T], Any] = bool, delay: float = 0.3) -> T:
     """Repeat `query` until its result satisfies `until` or the timeout expires; return the last result."""
     deadline = time.monotonic() + timeout

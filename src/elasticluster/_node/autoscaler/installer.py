@@ -22,6 +22,8 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+from elasticluster.playbooks.nodelib import update_file
+
 ACCOUNT = "elasticluster"
 UNIT = "elasticluster-autoscaler.service"
 MODULE = "elasticluster.cluster._managed.service"
@@ -153,16 +155,8 @@ def succeeds(*command: str) -> bool:
 
 def write(path: Path, text: str) -> bool:
     """Replace a file atomically; return whether it changed."""
-    if path.is_file() and path.read_text() == text:
-        return False
     path.parent.mkdir(parents=True, exist_ok=True)
-    new = path.with_name(f".{path.name}.new")
-    with new.open("w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    new.replace(path)
-    return True
+    return update_file(path, text)
 
 
 @contextlib.contextmanager

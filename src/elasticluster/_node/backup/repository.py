@@ -17,6 +17,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from elasticluster.playbooks.nodelib import replace_file
 from elasticluster.playbooks.roles.elasticluster_storage.files.buckets import (
     Bucket,
     build_rclone_config,
@@ -96,12 +97,7 @@ def write_file(path: Path, text: str) -> None:
     """Replace a file in a private directory, in a way that survives a power failure."""
     path.parent.parent.mkdir(exist_ok=True)
     path.parent.mkdir(mode=0o700, exist_ok=True)
-    temporary = path.with_suffix(".new")
-    with temporary.open("w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    temporary.replace(path)
+    replace_file(path, text)
 
 
 def write_state(name: str, text: str) -> Path:

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 from elasticluster._node.limits.probes import Probe
 from elasticluster._node.limits.sessions import AUTOMATIC, BASHRC, SshSessions, Terminals
 from elasticluster._node.limits.volatile import VolatileFiles
+from elasticluster.playbooks.nodelib import replace_file
 from elasticluster.playbooks.nodelib import run as run_command
 
 STATE = Path("/var/lib/elasticluster-limits")
@@ -67,15 +68,6 @@ def read_text(path: Path) -> str:
         return path.read_text(errors="replace")
     except OSError:
         return ""
-
-
-def write_text(path: Path, text: str) -> None:
-    temporary = path.with_suffix(".tmp")
-    with temporary.open("w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    temporary.replace(path)
 
 
 def list_processes() -> dict[int, Process]:
@@ -285,7 +277,7 @@ class Monitor:
         if self.verdict and self.verdict <= awake_until and self.verdict <= self._read_command_time():
             self.verdict = None  # only a later command cancels a shutdown
         due = self.verdict or lease_start + LEASE_SECONDS
-        write_text(self._run / "idle", f"{due:.0f} idle\n" if self.idle_limit else "")
+        replace_file(self._run / "idle", f"{due:.0f} idle\n" if self.idle_limit else "")
 
     def _read_command_time(self) -> float:
         return (self._state / "awake-until").stat().st_mtime
@@ -298,7 +290,7 @@ class Monitor:
         activity, self._reported = activity or self._reported, ""
         if activity:
             self._last_active = now
-            write_text(self._run / "activity", f"{time.ctime(now)}: {activity!a}\n")
+            replace_file(self._run / "activity", f"{time.ctime(now)}: {activity!a}\n")
         if not self.idle_limit or awake_until > now or self._is_in_boot_grace(now):
             self.time_left = self.idle_limit or 0
             return
@@ -310,7 +302,7 @@ class Monitor:
             return
         if self._files:
             self._postponed_until = now + POSTPONE_SECONDS
-            write_text(self._run / POSTPONED, f"{time.ctime(now)}: {self._files!a}\n")
+            replace_file(self._run / POSTPONED, f"{time.ctime(now)}: {self._files!a}\n")
         else:
             self.verdict = now
 
@@ -354,7 +346,7 @@ class Monitor:
             self.idle_limit, self.verdict = response["idle"], response["verdict"]
             self.time_left = response.get("time_left", self.time_left)  # older coordinators omit it
             if parse_serial(response["deadlines"]) > parse_serial(read_text(self._state / "deadlines")):
-                write_text(self._state / "deadlines", response["deadlines"])
+                replace_file(self._state / "deadlines", response["deadlines"])
         except (OSError, ValueError) as error:
             log.warning("Cannot get the deadlines from %s: %s", self._config["coordinator"], error)
             return False

@@ -10,7 +10,7 @@ import logging
 import os
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import run
+from elasticluster.playbooks.nodelib import replace_file, run
 
 AUTOMATIC = "LC_ELASTICLUSTER"  # set in the sessions of ElastiCluster's queries and of Ansible
 SSHRC = Path("/etc/ssh/sshrc")
@@ -79,10 +79,7 @@ class SshSessions:
 def prepend(path: Path, line: bytes, default: bytes = b"") -> None:
     script = path.read_bytes() if path.exists() else default
     if line not in script:
-        temporary = path.with_suffix(".new")
-        temporary.write_bytes(line + script)
-        temporary.chmod(0o644)
-        temporary.replace(path)
+        replace_file(path, line + script, 0o644)
 
 
 class Terminals:

@@ -10,7 +10,6 @@ import contextlib
 import fcntl
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -29,7 +28,7 @@ from elasticluster._node.run.links import RUNS, find_home
 from elasticluster._node.run.progress import Reporter, kill
 from elasticluster._node.run.script import install_script, read_login_environment, read_output, summarize
 from elasticluster._node.run.workdir import WorkingDirectory
-from elasticluster.playbooks.nodelib import poll, run
+from elasticluster.playbooks.nodelib import poll, replace_file, run
 
 REPLY = b"elasticluster-reply "
 WAIT_SECONDS = 3  # a much longer SSH command would keep an idle cluster from pausing
@@ -470,14 +469,7 @@ class Agent:
             self._save(name, value)
 
     def _save(self, name: str, value: object, *, keep_time: bool = False) -> None:
-        temporary = self.root / f"{name}.{os.getpid()}"
-        with temporary.open("w") as file:
-            json.dump(value, file)
-            file.flush()
-            if keep_time:
-                shutil.copystat(self.root / name, temporary)
-            os.fsync(file.fileno())
-        temporary.replace(self.root / name)
+        replace_file(self.root / name, json.dumps(value), keep_time=keep_time)
 
 
 if __name__ == "__main__":

@@ -23,7 +23,6 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import json
-import os
 import signal
 import sys
 import time
@@ -31,7 +30,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from elasticluster.playbooks.nodelib import output, poll, report, run
+from elasticluster.playbooks.nodelib import output, poll, replace_file, report, run
 
 STATE, RUN = Path("/var/lib/elasticluster-holds"), Path("/run/elasticluster-holds")
 INTERRUPTED, LOST_WORKERS = "interrupted", "lost_workers"  # why we hold a job
@@ -124,11 +123,7 @@ class Ledger:
             "losses": self.losses,
         }
         if (text := json.dumps(fields)) != self._saved:
-            with self._path.with_suffix(".new").open("w") as file:
-                file.write(text)
-                file.flush()
-                os.fsync(file.fileno())
-            self._path.with_suffix(".new").replace(self._path)
+            replace_file(self._path, text)
             self._saved = text
 
     def query(self) -> dict[str, Job]:

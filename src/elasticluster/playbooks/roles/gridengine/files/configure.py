@@ -16,7 +16,7 @@ import tempfile
 from pathlib import Path
 from typing import Any, Iterator, Mapping, Sequence  # noqa: UP035 - Python 3.8 is enough
 
-from elasticluster.playbooks.nodelib import map_parallel, output, poll, run
+from elasticluster.playbooks.nodelib import map_parallel, output, poll, replace_file, run
 from elasticluster.playbooks.roles.gridengine.files.query import (
     BUCKET_FAULT,
     EXECD_PORT,
@@ -165,18 +165,13 @@ def requeue_dead_jobs(node: str) -> None:
         print("job", job)
 
 
-def write_json(path: Path, value: object) -> None:
-    path.with_suffix(".new").write_text(json.dumps(value))
-    path.with_suffix(".new").replace(path)
-
-
 @contextlib.contextmanager
 def track_changes(state_file: Path, values: Mapping[str, str | None]) -> Iterator[list[str]]:
     """Yield the names whose values have changed since the last successful run. None means unchanged."""
     previous = json.loads(state_file.read_text()) if state_file.exists() else {}
     current = {name: value or previous.get(name) for name, value in values.items()}
     yield [name for name in current if previous.get(name) not in (None, current[name])]
-    write_json(state_file, current)
+    replace_file(state_file, json.dumps(current))
 
 
 def recover_changed_nodes(cluster: Mapping[str, Any], state: Path) -> None:
@@ -344,7 +339,8 @@ def main(state: Path) -> None:
         base=qconf("-sq") + "shell /bin/bash\nshell_start_mode unix_behavior",
     )
     retire_renamed_queue(cluster["queue"], state / "elasticluster.queue")
-    write_json(state / "elasticluster.scaling", {key: cluster[key] for key in ("queue", "kinds", "sizes")})
+    scaling = {key: cluster[key] for key in ("queue", "kinds", "sizes")}
+    replace_file(state / "elasticluster.scaling", json.dumps(scaling))
     remove_workers(hosts)
     enable_queues(workers, cluster["joining"])
 

@@ -13,13 +13,12 @@ Reports whether the membership ``changed``, and whether the controller is now ``
 from __future__ import annotations
 
 import json
-import os
 import re
 import sys
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import report, run
+from elasticluster.playbooks.nodelib import report, run, update_file
 from elasticluster.playbooks.roles.slurm.files.conf import has_unpushed_changes, list_absent
 from elasticluster.playbooks.roles.slurm.files.query import (
     FAULT_RE,
@@ -41,19 +40,7 @@ def differs_beyond_membership(path: Path, text: str) -> bool:
 
 def replace_quietly(path: Path, text: str) -> bool:
     """Replace a file atomically, keeping its modification time. Return whether it differed."""
-    text = text.rstrip("\n") + "\n"
-    if path.exists() and path.read_text(errors="replace") == text:
-        return False
-    new = path.with_name(f".{path.name}.new")
-    with new.open("w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    new.chmod(0o644)
-    if path.exists():
-        os.utime(new, ns=(path.stat().st_atime_ns, path.stat().st_mtime_ns))
-    new.replace(path)
-    return True
+    return update_file(path, text.rstrip("\n") + "\n", 0o644, keep_time=True)
 
 
 def update_nodes(names: Collection[str], *settings: str) -> None:

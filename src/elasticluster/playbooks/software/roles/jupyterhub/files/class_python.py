@@ -15,7 +15,7 @@ import re
 import sys
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import output, report
+from elasticluster.playbooks.nodelib import output, report, update_file
 
 # Python would add the user's packages only after it has read this file.
 SEARCH_PATH = """\
@@ -26,17 +26,6 @@ import site; site.addsitedir({packages!r})
 VENV_FILE_RE = re.compile(r"(?i)python[\d.]*|activate(\.\w+)?|\U0001d70bthon")
 SHEBANG_RE = re.compile(rb"#!(/\S+)/bin/python[\d.]*(?=\s)")
 DATA_DIRECTORIES = ("etc", "share")  # packages find them through sys.prefix
-
-
-def replace_file(path: Path, content: bytes, mode: int) -> bool:
-    if not path.is_symlink() and path.exists() and path.read_bytes() == content:
-        return False
-    new = path.with_name(f".{path.name}.new")
-    new.unlink(missing_ok=True)
-    new.write_bytes(content)
-    new.chmod(mode)
-    new.replace(path)
-    return True
 
 
 def replace_link(path: Path, target: Path) -> bool:
@@ -60,7 +49,7 @@ def offer_command(name: str, prefix: Path, hub: Path) -> bool:
     if not (match and Path(os.fsdecode(match[1])).resolve() == hub.resolve()):
         return replace_link(destination, source)
     script = f"#!{prefix}/bin/python".encode() + source.read_bytes()[match.end() :]
-    return replace_file(destination, script, 0o755)
+    return update_file(destination, script, 0o755)
 
 
 def update(prefix: Path, hub: Path, python: str) -> bool:
@@ -88,7 +77,7 @@ def update(prefix: Path, hub: Path, python: str) -> bool:
         (prefix / "bin" / name).unlink()
     changes = [offer_command(name, prefix, hub) for name in commands]
     changes += [replace_link(prefix / name, hub / name) for name in DATA_DIRECTORIES]
-    changes += [replace_file(search_path, SEARCH_PATH.format(packages=str(hub / packages)).encode(), 0o644)]
+    changes += [update_file(search_path, SEARCH_PATH.format(packages=str(hub / packages)).encode(), 0o644)]
     return bool(obsolete) or any(changes)
 
 

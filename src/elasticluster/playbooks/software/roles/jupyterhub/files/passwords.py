@@ -18,7 +18,7 @@ import sys
 from collections.abc import Collection
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import map_parallel, report, run
+from elasticluster.playbooks.nodelib import map_parallel, replace_file, report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
@@ -38,12 +38,7 @@ def estimate_memory(guests: int) -> int:
 
 def write_password(user: str) -> None:
     password = "-".join("".join(secrets.choice(LETTERS) for _ in range(4)) for _ in range(4))
-    new = PASSWORDS / f".{os.getpid()}.new"
-    new.unlink(missing_ok=True)
-    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o400), "w") as file:
-        os.fchown(file.fileno(), pwd.getpwnam(user).pw_uid, 0)
-        file.write(f"{password}\n")
-    new.replace(PASSWORDS / user)
+    replace_file(PASSWORDS / user, f"{password}\n", 0o400, owner=(pwd.getpwnam(user).pw_uid, 0))
 
 
 def log_out(user: str) -> None:

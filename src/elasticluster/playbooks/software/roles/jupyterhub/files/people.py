@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import itertools
 import json
-import os
 import pwd
 import shlex
 import shutil
@@ -22,7 +21,7 @@ from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from elasticluster.playbooks.nodelib import map_parallel, report, run
+from elasticluster.playbooks.nodelib import map_parallel, report, run, update_file
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
 
 PEOPLE_FILE = Path("/etc/jupyterhub/people.json")  # also in elasticluster_hub/people.py
@@ -103,19 +102,7 @@ def announce_refusals(refused: Collection[str], advice: Sequence[str]) -> list[s
 
 
 def save(content: Mapping[str, object], path: Path) -> bool:
-    return save_text(json.dumps(content, indent=1, sort_keys=True), path)
-
-
-def save_text(text: str, path: Path) -> bool:
-    if path.exists() and path.read_text() == text:
-        return False
-    new = path.with_suffix(".new")
-    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    new.replace(path)
-    return True
+    return update_file(path, json.dumps(content, indent=1, sort_keys=True), 0o600)
 
 
 def main(cluster: str) -> None:
@@ -139,7 +126,7 @@ def main(cluster: str) -> None:
     advice = build_advice(request, groups["teachers"])
     summary = {"warnings": warnings, "notices": announce_refusals(groups["refused"], advice)}
     changes = [
-        save_text("\n\n".join(advice), ADVICE_FILE),
+        update_file(ADVICE_FILE, "\n\n".join(advice), 0o600),
         save({"addresses": addresses, "groups": groups}, PEOPLE_FILE),
     ]
     report(changed=any(changes), elasticluster_summary=summary)
