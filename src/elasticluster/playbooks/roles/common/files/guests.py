@@ -26,7 +26,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
-from elasticluster.playbooks.nodelib import report
+from elasticluster.playbooks.nodelib import report, update_file
 from elasticluster.playbooks.roles.common.files.classes import (
     Handover,
     add_number,
@@ -77,15 +77,7 @@ def load(name: str, volume: Path | None = None) -> Any:
 def save(name: str, value: Any, mode: int, volume: Path | None = None) -> bool:
     """Replace a file atomically, and return whether it changed."""
     path, text = (volume or HOME) / DIRECTORY / name, json.dumps(value, indent=1, sort_keys=True)
-    if path.exists() and path.read_text() == text:
-        return False
-    new = path.with_suffix(".new")
-    with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, mode), "w") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    new.replace(path)
-    return True
+    return update_file(path, text, mode)
 
 
 def is_ours(directory: Path) -> bool:
