@@ -20,7 +20,6 @@ from elasticluster.cli.app import build_parser
 from elasticluster.cli.exit_codes import EXIT_CODES
 from elasticluster.config import legacy_keys, tables
 from elasticluster.config.keys import Key
-from elasticluster.config.legacy_cloud_keys import DOCUMENTED
 from elasticluster.providers.ansible_provider import SETUP_KEYS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 from elasticluster.setup.legacy_roles import GROUP_ALTERNATIVES
@@ -162,7 +161,7 @@ KEYS: Mapping[str, set[str]] = {
     "Keys of [cloud/NAME]": {tables.PROVIDER.name},
     **{
         f"Keys of {name}": keys(*of_provider, older="cloud", owner=name)
-        for name, of_provider in {**DOCUMENTED, **{name: cloud_keys(name) for name in CLOUDS}}.items()
+        for name, of_provider in {name: cloud_keys(name) for name in CLOUDS}.items()
         if of_provider
     },
     "Keys of [login/NAME]": keys(tables.LOGIN_KEYS, older="login"),

@@ -114,11 +114,11 @@ def node_entries(cluster: Section) -> dict[str, Entry]:
     return {name: entry for name, entry in entries if entry.section != DEFAULT or name not in LOGIN_NODE_KEYS}
 
 
-def report_unknown_entries(section: Section, known: Iterable[str], report: Report, kind: str = "") -> None:
-    """Report every entry whose key is not in `known`. `kind` is passed to :func:`warn_if_obsolete`."""
+def report_unknown_entries(section: Section, known: Iterable[str], report: Report) -> None:
+    """Report every entry whose key is not in `known`."""
     names = sorted({*known})
     for entry in unknown_entries(section, names):
-        if not warn_if_obsolete(entry, report, kind):
+        if not warn_if_obsolete(entry, report):
             report_unknown(entry, names, report)
 
 
@@ -193,12 +193,9 @@ def _advise_on_variable(entry: Entry, groups: Mapping[str, Entry]) -> str:
     return f"{advice} Also, {describe_missing_groups(effects.list_groups(name), kind)}"
 
 
-def warn_if_obsolete(entry: Entry, report: Report, kind: str = "") -> bool:
-    """Warn and return True if the entry's key is obsolete.
-
-    `kind` is a section type or a cloud provider name. It defaults to the type of the entry's section.
-    """
-    reason = WITHOUT_EFFECT.get(kind or entry.section.partition("/")[0], {}).get(entry.key)
+def warn_if_obsolete(entry: Entry, report: Report) -> bool:
+    """Warn and return True if the entry's key is obsolete."""
+    reason = WITHOUT_EFFECT.get(entry.section.partition("/")[0], {}).get(entry.key)
     if reason:
         report.warnings.append(entry.ignored(reason))
     return bool(reason)

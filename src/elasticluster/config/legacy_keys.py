@@ -20,13 +20,12 @@ INVERTED: Mapping[str, Mapping[str, str]] = {"cloud": {"auto_ip_assignment": "re
 _ALWAYS_SAFE = "setup never trades safety for speed"
 
 WITHOUT_EFFECT: Mapping[str, Mapping[str, str]] = {
-    "azure": {
-        "certificate": "service principals authenticate with `secret`",
-        "wait_timeout": "set `start_timeout` in the cluster section instead",
-    },
     "setup": {"slow_but_safer": _ALWAYS_SAFE, "safe_but_slower": _ALWAYS_SAFE},
     "cluster": {"node_name": "node names are generated from the kind and an index"},
 }
-"""Obsolete keys and the reason each is ignored, per section type or cloud provider."""
+"""Obsolete keys and the reason each is ignored, per section type."""
+
+UNSUPPORTED_PROVIDERS = ("azure", "libcloud", "opennebula")
+"""Clouds of version 1.x. Their keys are not checked, so that the other templates in a file keep working."""
 
 RENAMED_PROVIDER: Mapping[str, str] = {"boto": "ec2_boto"}

@@ -6,8 +6,7 @@ from collections.abc import Collection
 
 from elasticluster._keys.key import Key
 from elasticluster.config.check import parse_section
-from elasticluster.config.legacy_cloud_keys import DOCUMENTED
-from elasticluster.config.legacy_keys import RENAMED_PROVIDER
+from elasticluster.config.legacy_keys import RENAMED_PROVIDER, UNSUPPORTED_PROVIDERS
 from elasticluster.config.problems import Report
 from elasticluster.config.reader import Section
 from elasticluster.config.tables import PROVIDER, SETUP_PROVIDER
@@ -19,7 +18,7 @@ def is_available(name: str) -> bool:
     """Return True unless `name` is a version 1.x cloud that no installed provider implements."""
     from elasticluster.providers.registry import cloud_names
 
-    return name not in DOCUMENTED or name in cloud_names()
+    return name not in UNSUPPORTED_PROVIDERS or name in cloud_names()
 
 
 def get_canonical_name(name: str) -> str:
@@ -36,7 +35,7 @@ def load_cloud_keys(name: str) -> tuple[Collection[Key], Collection[Key]] | None
     """Return a provider's cloud keys and node keys, or None if it accepts any key."""
     from elasticluster.providers.registry import load_key_tables
 
-    return load_key_tables(name) if is_available(name) else DOCUMENTED[name]
+    return load_key_tables(name) if is_available(name) else None
 
 
 def resolve_provider(section: Section, report: Report) -> str:
@@ -50,7 +49,7 @@ def resolve_provider(section: Section, report: Report) -> str:
     if not name or (registry.locate_bundled_cloud(name) if is_cloud else name in registry.SETUPS):
         return name
     try:
-        if ":" not in name and not (is_cloud and name in DOCUMENTED):
+        if ":" not in name and not (is_cloud and name in UNSUPPORTED_PROVIDERS):
             check_choice(
                 name,
                 sorted({*registry.cloud_names(), *bundled.VENDORS}) if is_cloud else registry.setup_names(),

@@ -29,7 +29,6 @@ from elasticluster.config.check import (
 )
 from elasticluster.config.counts import Counts, KindCount
 from elasticluster.config.expand import Sections
-from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster.config.node_storage import resolve_node_storage
 from elasticluster.config.notify_url import check_notify_url
 from elasticluster.config.open_ports import KindPorts, resolve_open_ports
@@ -91,19 +90,17 @@ def check_cloud(section: Section, report: Report) -> ComponentRef:
     name = resolve_provider(section, report)
     if not name:
         return ComponentRef(type="")
-    available = is_available(name)
-    if not available:
+    if not is_available(name):
         message = f"cloud provider '{name}' is not supported yet"
         report.warnings.append(replace(section.entries[PROVIDER.name].problem(message), code="unsupported"))
     tables = load_cloud_keys(name)
     values = {key: entry.text for key, entry in get_direct_entries(section).items() if key != PROVIDER.name}
     if tables:
-        others = values if name in PASSTHROUGH_PROVIDERS and not available else {}
         merged = with_environment(tables[0], section)
-        values = {**others, **parse_section(tables[0], merged, report.problems)}
+        values = parse_section(tables[0], merged, report.problems)
         check_values(tables[0], merged, values, report.problems)
-        known = (PROVIDER.name, *(key.name for key in tables[0]), *others)
-        report_unknown_entries(section, known, report, kind=name)
+        known = (PROVIDER.name, *(key.name for key in tables[0]))
+        report_unknown_entries(section, known, report)
     return ComponentRef(type=name, args=values, section=section.name.partition("/")[2])
 
 
@@ -113,7 +110,7 @@ def check_overrides(section: Section) -> Iterator[Problem]:
     In version 1.x, the environment variable took precedence.
     """
     name = resolve_provider(section, Report())
-    tables = load_cloud_keys(name) if name and is_available(name) else None
+    tables = load_cloud_keys(name) if name else None
     for key in tables[0] if tables else ():
         variable = next(filter(os.environ.get, key.environment), "")
         if variable and section.text(key.name) not in ("", os.environ[variable]):

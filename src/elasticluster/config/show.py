@@ -9,7 +9,6 @@ from elasticluster._keys.key import Key
 from elasticluster._keys.masking import MASK, format_config_value, is_secret, mask_secrets, redact_value
 from elasticluster.config.check import LOGIN_NODE_KEYS, node_entries, parse_entries, with_environment
 from elasticluster.config.expand import Sections
-from elasticluster.config.legacy_cloud_keys import PASSTHROUGH_PROVIDERS
 from elasticluster.config.problems import Position
 from elasticluster.config.providers import load_cloud_keys
 from elasticluster.config.reader import DEFAULT, Entry, Section
@@ -112,10 +111,10 @@ class Explainer:
         return self._describe_section(section.name, keys, section.entries)
 
     def explain_cloud(self, keys: Collection[Key]) -> Part:
-        """Return the ``[cloud/NAME]`` settings, treating keys passed through to a driver as secret."""
+        """Return the ``[cloud/NAME]`` settings, masking all those of an unsupported provider."""
         cloud, known = self._template.cloud, [PROVIDER, *keys]
         others = _passthrough_keys(
-            self.cloud.entries, known, cloud.args, secret=cloud.type in PASSTHROUGH_PROVIDERS
+            self.cloud.entries, known, cloud.args, secret=not self._template.cloud_available
         )
         return self.explain_section(self.cloud, [*known, *others])
 

@@ -1,4 +1,4 @@
-"""Sections are validated for all documented clouds, including unimplemented ones."""
+"""Sections are validated for all bundled clouds, and left alone for the unsupported ones."""
 
 from __future__ import annotations
 
@@ -7,16 +7,14 @@ from types import SimpleNamespace
 import pytest
 from tests.support.snapshots import Snapshot
 
-from elasticluster.config.legacy_cloud_keys import DOCUMENTED, PASSTHROUGH_PROVIDERS
+from elasticluster.conf import Creator
+from elasticluster.config.legacy_keys import UNSUPPORTED_PROVIDERS
+from elasticluster.exceptions import ConfigurationError
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 
-TABLES = {**DOCUMENTED, **{name: cloud_keys(name) for name in CLOUDS}}
+TABLES = {name: cloud_keys(name) for name in CLOUDS}
 
 SECTIONS = {
-    "azure": (
-        "subscription_id=a\ntenant_id=b\nclient_id=c\nsecret=d\nlocation=westus",
-        "boot_disk_size=30\nstorage_account_type=Premium_LRS",
-    ),
     "ec2_boto": (
         (
             "ec2_url=https://ec2.eu-west-1.amazonaws.com\nec2_region=eu-west-1\nec2_access_key=a\n"
@@ -38,8 +36,6 @@ SECTIONS = {
             "local_ssd_count=1\nlocal_ssd_interface=NVME"
         ),
     ),
-    "libcloud": ("driver_name=exoscale\nkey=a\nanything=b", "network_ids=n\nimage_user_password=p"),
-    "opennebula": ("endpoint=http://localhost:2633/RPC2\nusername=u\npassword=p", "network_ids=n"),
     "openstack": (
         (
             "auth_url=https://cloud.example.org:5000/v3\nusername=u\npassword=50%off\ntenant_name=lab\n"
@@ -67,10 +63,10 @@ def test_all_documented_cloud_keys_are_accepted(files: SimpleNamespace, provider
     template = configured.template("slurm")
     assert configured.problems() == []
     assert template.cloud.type == provider
-    assert template.cloud_available == (provider in CLOUDS)
+    assert template.cloud_available
 
 
-@pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - PASSTHROUGH_PROVIDERS))
+@pytest.mark.parametrize("provider", SECTIONS)
 def test_unknown_key_for_a_documented_cloud_is_an_error(
     files: SimpleNamespace, provider: str, snapshot: Snapshot
 ) -> None:
@@ -81,32 +77,24 @@ def test_unknown_key_for_a_documented_cloud_is_an_error(
     ]
 
 
-def test_libcloud_requires_a_driver_and_passes_other_keys_through(
-    files: SimpleNamespace, snapshot: Snapshot
-) -> None:
-    text = configuration(files.good, "libcloud")
-    assert files.read(text).template("slurm").cloud.args == {
-        "driver_name": "exoscale",
-        "key": "a",
-        "anything": "b",
-    }
-    assert files.problems(text.replace("driver_name=exoscale\n", "")) == [
-        snapshot("config:1: [cloud/here] driver_name")
-    ]
-
-
-@pytest.mark.parametrize("provider", sorted(SECTIONS.keys() - {"libcloud"}))
+@pytest.mark.parametrize("provider", SECTIONS)
 def test_keys_with_environment_fallbacks_are_optional(files: SimpleNamespace, provider: str) -> None:
     text = files.good.replace("provider=toy\nregion=north", f"provider={provider}")
     assert files.read(text).problems() == []
 
 
-def test_obsolete_azure_key_is_accepted_with_a_warning(files: SimpleNamespace) -> None:
-    text = configuration(files.good, "azure").replace("location", "certificate=x\nlocation", 1)
-    assert [warning.key for warning in files.read(text).template("slurm").warnings] == [
-        "provider",
-        "certificate",
-    ]
+@pytest.mark.parametrize("provider", UNSUPPORTED_PROVIDERS)
+def test_unsupported_provider_causes_one_error_whatever_its_keys(
+    files: SimpleNamespace, provider: str
+) -> None:
+    text = files.good + (
+        f"[cloud/old]\nprovider={provider}\nendpoint=?\nanything=1\n"
+        + files.good[files.good.index("[cluster/slurm]") :].replace("cluster/slurm", "cluster/old")
+    ).replace("cloud=here", "cloud=old")
+    creator = Creator(lambda: files.read(text + "boot_disk_size=big\n"))
+    assert creator.load_template("slurm").cloud.section == "here"
+    with pytest.raises(ConfigurationError, match=f"'{provider}', which is not supported"):
+        creator.load_template("old")
 
 
 def test_all_cloud_secret_keys_are_marked_secret() -> None:

@@ -159,7 +159,7 @@ def test_unknown_libcloud_keys_are_masked(explain_settings, files):
     cloud = explain_settings(text.replace("region=north\n", ""))["cloud/here"]
     assert {name: value for name, (value, _) in cloud.items()} == {
         "provider": "libcloud",
-        "driver_name": "exoscale",
+        "driver_name": MASK,
         "key": MASK,
         "ticket": MASK,
     }

@@ -194,11 +194,6 @@ def test_unimplemented_documented_provider_loads_with_a_warning(
     text = files.good.replace("provider=toy\nregion=north", "provider=azure\nlocation=westus")
     template = files.read(text + "boot_disk_size=20\n").template("slurm")
     assert (template.cloud.type, template.cloud_available) == ("azure", False)
-    assert template.cloud.args == {"location": "westus"}
-    assert template.kinds["compute"].spec.extra == {
-        "boot_disk_size": 20,
-        "storage_account_type": "Standard_LRS",
-    }
     assert [str(warning).replace(f"{files.folder}/", "") for warning in template.warnings] == [
         snapshot("config:2: [cloud/here] provider", "azure")
     ]
