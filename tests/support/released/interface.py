@@ -10,7 +10,6 @@ from typing import Any
 
 from elasticluster.cli.app import build_parser
 from elasticluster.config import legacy_keys, tables
-from elasticluster.config.legacy_cloud_keys import DOCUMENTED
 from elasticluster.providers.ansible_provider import SETUP_KEYS
 from elasticluster.providers.registry import CLOUDS, cloud_keys
 from elasticluster.setup.legacy_variables import CHANGED, OLD
@@ -50,8 +49,8 @@ def list_keys() -> Iterator[str]:
         "node": tables.NODE_KEYS,
         "storage": tables.STORAGE_KEYS,
     }
-    for name, keys in {**DOCUMENTED, **{name: cloud_keys(name) for name in CLOUDS}}.items():
-        sections[f"{name} cloud"], sections[f"{name} node"] = keys or ((), ())
+    for name in CLOUDS:
+        sections[f"{name} cloud"], sections[f"{name} node"] = cloud_keys(name)
     for section, keys in sections.items():
         for key in keys:
             optional = [] if key.required else ["optional"]
