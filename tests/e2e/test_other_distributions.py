@@ -8,6 +8,7 @@ from tests.support.e2e.nodes import container
 from tests.support.paths import SUPPORT
 from tests.support.playbooks.modules import JSONARGS
 
+from elasticluster._node.hosts.claim import STATE
 from elasticluster.providers.docker.client import Engine
 from elasticluster.providers.docker.images import ensure
 from elasticluster.setup.systems import ROLES
@@ -39,6 +40,7 @@ flavor=2cpu-1ram
 frontend_nodes=1
 """
 GROUPS = "prometheus_server,prometheus_node"
+TRUSTED_ZONE = "/etc/firewalld/zones/trusted.xml"
 EXTRA_TASKS = [("common", "machine"), ("htcondor", "install"), ("slurm", "redhat")]
 PREPARE = """
 mkdir /etc/slurm
@@ -94,15 +96,37 @@ def test_firewalld_trusts_the_cluster_network(shell):
     assert subnet in shell("firewall-cmd --zone=trusted --list-sources").split()
 
 
-def test_firewalld_stops_trusting_a_removed_node_but_keeps_the_administrators_sources(shell):
-    def trust(*addresses):
-        task = {"state": "extended", "subnets": [], "nodes": {address: [] for address in addresses}}
-        source = (ROLES.parent / "library/elasticluster_firewall.py").read_text()
-        shell('python3 -c "$1"', source.replace(JSONARGS, json.dumps({"_ansible_check_mode": False, **task})))
-        return {*shell("firewall-cmd --zone=trusted --list-sources").split()}
+def trust_nodes(shell, *addresses):
+    """Apply the rules for a network without a cloud firewall, and return the trusted sources."""
+    task = {"state": "extended", "subnets": [], "nodes": {address: [] for address in addresses}}
+    source = (ROLES.parent / "library/elasticluster_firewall.py").read_text()
+    shell('python3 -c "$1"', source.replace(JSONARGS, json.dumps({"_ansible_check_mode": False, **task})))
+    return {*shell("firewall-cmd --zone=trusted --list-sources").split()}
 
+
+def test_firewalld_stops_trusting_a_removed_node_but_keeps_the_administrators_sources(shell):
     shell("firewall-cmd --permanent --zone=trusted --add-source=10.250.0.9")
-    assert trust("10.250.0.1", "10.250.0.2", "10.250.0.9") - trust("10.250.0.1") == {"10.250.0.2"}
+    before = trust_nodes(shell, "10.250.0.1", "10.250.0.2", "10.250.0.9")
+    assert before - trust_nodes(shell, "10.250.0.1") == {"10.250.0.2"}
+
+
+@pytest.mark.parametrize("owner", ["setup", "administrator", "administrator before the claim"])
+def test_firewalld_stops_trusting_the_subnet_only_if_an_earlier_setup_has_added_it(shell, owner):
+    route = json.loads(shell("ip --json -4 route show scope link"))[0]
+    subnet, own, add = route["dst"], route["prefsrc"], "firewall-cmd --permanent --zone=trusted --add-source="
+    shell(f"rm -f {TRUSTED_ZONE} /etc/elasticluster/firewalld-sources.json; firewall-cmd --reload")
+    if owner == "administrator":
+        shell(add + subnet)
+    elif owner == "administrator before the claim":
+        shell(f"{add}{own}; {add}{subnet}; install -D {TRUSTED_ZONE} {STATE}/originals{TRUSTED_ZONE}")
+    shell((ROLES / "common/files/firewall.sh").read_text(), f"10.250.0.1 {own}")
+    shell(f"{add}10.251.0.0/24; firewall-cmd --reload")
+
+    kept = {own, "10.251.0.0/24"} | (set() if owner == "setup" else {subnet})
+    try:
+        assert trust_nodes(shell, own, "10.250.0.1") == {*kept, "10.250.0.1"}
+    finally:
+        shell(f"rm -rf {STATE}")
 
 
 def test_needrestart_restarts_no_service(shell):

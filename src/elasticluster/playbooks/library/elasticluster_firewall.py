@@ -32,11 +32,14 @@ import subprocess
 from ipaddress import collapse_addresses, ip_network
 from pathlib import Path
 from typing import Any
+from xml.etree import ElementTree as ET
 
 _PARAMS = r"""<<INCLUDE_ANSIBLE_MODULE_JSON_ARGS>>"""
 STATE = Path("/etc/elasticluster/firewall.json")
 NODES = Path("/etc/elasticluster/firewall-nodes.json")
 ADDED_SOURCES = Path("/etc/elasticluster/firewalld-sources.json")  # firewalld's sources have no comments
+TRUSTED_ZONE = Path("/etc/firewalld/zones/trusted.xml")
+ORIGINAL_ZONE = Path("/var/lib/elasticluster-host/originals/etc/firewalld/zones/trusted.xml")  # see claim.py
 UFW_RULE_RE = re.compile(r"^Anywhere.* ALLOW +(\S+) +# ElastiCluster$", re.MULTILINE)
 RULES = Path("/etc/elasticluster/firewall.nft")
 SERVICE = Path("/etc/firewalld/services/elasticluster.xml")
@@ -205,13 +208,41 @@ def open_in_ufw(entries: list[str]) -> bool:
     return True
 
 
+def read_sources(zone: Path) -> list[str]:
+    if not zone.exists():
+        return []
+    return [source.get("address", "") for source in ET.parse(zone).findall("source")]  # noqa: S314 - root's
+
+
+def find_unrecorded_sources(addresses: set[str]) -> set[str]:
+    """Return the sources that ``firewall.sh`` has added, as it did on every network until version 2.2.
+
+    It appended the nodes' addresses, this node's included, and then the subnet. A subnet is the
+    administrator's if it precedes this node's address, or was there when the host was claimed.
+    """
+    original = read_sources(ORIGINAL_ZONE)
+    sources = [source for source in read_sources(TRUSTED_ZONE) if source not in original]
+    if not addresses.intersection(sources):
+        return set()
+    query = (find_program("ip") or "ip", "--json", "-4", "route", "show", "proto", "kernel", "scope", "link")
+    found: set[str] = set()
+    for route in json.loads(run_command(*query, check=True).stdout):
+        if (own := route.get("prefsrc")) in addresses.intersection(sources):
+            found |= addresses.intersection(sources)
+            found |= {route["dst"]}.intersection(sources[sources.index(own) :])
+    return found
+
+
 def trust_in_firewalld(addresses: set[str]) -> bool:
     """Trust these addresses instead of the earlier ones. The administrator's own sources stay."""
     if run_command("systemctl", "is-active", "firewalld").returncode:
         return False
     zone = ("firewall-cmd", "--permanent", "--zone=trusted")
     present = {*run_command(*zone, "--list-sources", check=True).stdout.split()}
-    added = {*json.loads(ADDED_SOURCES.read_text())} if ADDED_SOURCES.exists() else set()
+    if ADDED_SOURCES.exists():
+        added = {*json.loads(ADDED_SOURCES.read_text())}
+    else:
+        added = find_unrecorded_sources(addresses)
     changes = {"--add-source": addresses - present, "--remove-source": (added & present) - addresses}
     write_file(ADDED_SOURCES, json.dumps(sorted(added | changes["--add-source"])))
     for option, sources in changes.items():
