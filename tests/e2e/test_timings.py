@@ -53,8 +53,8 @@ def test_node_phases_are_in_order(timings):
 
 
 def test_docker_calls_are_counted_by_type(timings):
-    assert timings["calls_by_verb"]["make container"]["count"] == 2
-    assert timings["calls_by_verb"]["make network"]["count"] == 1
+    assert timings["calls_by_verb"]["create container"]["count"] == 2
+    assert timings["calls_by_verb"]["create network"]["count"] == 1
     assert not [call for call in timings["calls"] if call["failed"]]
 
 

@@ -8,7 +8,6 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any, TypeAlias
 
-from elasticluster._compat.call_names import label_call
 from elasticluster.cli.render import format_table
 from elasticluster.engine.events import Phase
 from elasticluster.engine.progress.timeline import Step, Trace
@@ -186,7 +185,7 @@ def _summarize_calls(trace: Trace) -> list[tuple[str, int, int, float]]:
 def _format_calls(trace: Trace) -> Iterator[str]:
     if trace.calls:
         rows = [
-            [printable(label_call(verb)), str(count), str(failed), f"{seconds:.1f}"]
+            [printable(verb), str(count), str(failed), f"{seconds:.1f}"]
             for verb, count, failed, seconds in _summarize_calls(trace)
         ]
         yield format_table([["cloud call", "count", "failed", "seconds"], *rows], str.rjust)

@@ -36,8 +36,8 @@ def small():
         ],
         calls=[
             Call("list containers", 0.0, 0.25, failed=False),
-            Call("make container", 0.1, 4.5, failed=False),
-            Call("make container", 0.1, 9.5, failed=True),
+            Call("create container", 0.1, 4.5, failed=False),
+            Call("create container", 0.1, 9.5, failed=True),
         ],
         steps=[
             Step(
@@ -159,26 +159,11 @@ def test_only_slowest_and_unfinished_tasks_get_a_bar(small):
     assert any("15 slowest of 20 tasks" in line for line in lines)
 
 
-@pytest.mark.parametrize(
-    ("name", "label"),
-    [
-        ("ask container engine who it is", "get container engine ID"),
-        ("make machines", "create instances"),
-        ("list what is shared", "list shared resources"),
-        ("start_instance", "start_instance"),
-    ],
-)
-def test_cloud_calls_have_readable_labels_in_text_and_raw_names_in_json(small, name, label):
-    trace = replace(small, calls=[Call(name, 0.0, 1.0, failed=False)])
-    assert format_lines(trace)[-3].startswith(f"{label}  ")
-    assert list(timings.data(trace)["calls_by_verb"]) == [name]
-
-
 def test_json_report_includes_all_details_and_totals(large):
     data = json.loads(json.dumps(timings.data(large)))
     assert len(data["nodes"]) == 1000
     assert data["nodes"]["compute0007"] == {"create": None}
-    assert data["calls_by_verb"]["make container"] == {"count": 2000, "failed": 1000, "seconds": 14000.0}
+    assert data["calls_by_verb"]["create container"] == {"count": 2000, "failed": 1000, "seconds": 14000.0}
     assert (data["task_steps"], data["host_tasks"], data["cpu_seconds"]) == (20, 20_000, 4.25)
     assert data["steps"][0]["hosts"][0] == {"host": "compute0000", "start": 20.0, "end": 21.0, "status": "ok"}
     assert data["phases"][0] == {"name": "preflight", "nodes": 2, "start": 0.0, "end": 0.1}

@@ -34,7 +34,9 @@ class DockerImages(BakedImages):
     _cloud: Engine
 
     def capture(self, request: ImageRequest) -> None:
-        action = Action("make image of container", f"create an image from container '{request.instance_id}'")
+        action = Action(
+            "create image from container", f"create an image from container '{request.instance_id}'"
+        )
         with Engine(self._cloud.host, _COMMIT_TIMEOUT).use(action, ImageError) as api:
             api.stop(request.instance_id, timeout=_STOP_TIMEOUT)
             api.commit(
@@ -45,7 +47,7 @@ class DockerImages(BakedImages):
             )
 
     def list_all(self) -> list[PreparedImage]:
-        with self._cloud.use(Action("list prepared images", "list baked images")) as api:
+        with self._cloud.use("list baked images") as api:
             found = api.images(filters={"label": _KEY})
         labels = {summary["Id"]: summary["Labels"] for summary in found}
         return [

@@ -24,7 +24,7 @@ _MIN_DISK = 2 * _GIB  # a node image and what a few nodes install
 
 def check_host(engine: Engine, sizes: Sequence[Flavor], wanted: int, present: int, tell: Listener) -> bool:
     """Check that the engine and its host can run the requested nodes. Return whether it may have FUSE."""
-    with engine.use(Action("ask container engine about itself", "query the container engine")) as api:
+    with engine.use(Action("get container engine info", "query the container engine")) as api:
         info: Mapping[str, Any] = api.info()
     if info.get("OSType") != "linux":
         raise UnsupportedError(

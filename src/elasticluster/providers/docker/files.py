@@ -22,7 +22,7 @@ def os_release(engine: Engine, image: str) -> Mapping[str, str]:
     """Return an image's os-release(5) fields; empty if the image is not available locally."""
     from docker.errors import ImageNotFound
 
-    with engine.use(Action("look into image", f"inspect the image '{image}'")) as api:
+    with engine.use(Action("inspect image", f"inspect the image '{image}'")) as api:
         try:
             container = api.create_container(image, command=["true"])["Id"]
         except ImageNotFound:

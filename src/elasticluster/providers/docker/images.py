@@ -136,7 +136,7 @@ def _inspect(engine: Engine, reference: str) -> dict[str, Any]:
 
     details: dict[str, Any] = {}
     with (
-        engine.use(Action("look at image", f"inspect the image '{reference}'"), ImageError) as api,
+        engine.use(Action("get image", f"inspect the image '{reference}'"), ImageError) as api,
         contextlib.suppress(NotFound),
     ):
         details = api.inspect_image(reference)  # type: ignore[no-untyped-call]
@@ -149,7 +149,7 @@ def _ensure_pulled(engine: Engine, reference: str, tell: Listener) -> None:
         f"Set image_id to one of {', '.join(sorted(RELEASES))}, or to an image that `docker pull` can find."
     )
     try:
-        with engine.use(Action("fetch image", f"pull the image '{reference}'"), ImageError) as api:
+        with engine.use(Action("pull image", f"pull the image '{reference}'"), ImageError) as api:
             reason = _pull(api, reference, tell) or "unknown error"
     except CloudProviderError as exc:
         reason, hint = exc.message, exc.hint or hint

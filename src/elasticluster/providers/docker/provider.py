@@ -120,9 +120,7 @@ class DockerProvider(CommonCloudProvider):
     def account(self) -> str:
         """Return the engine's ID, or an empty string for Podman, whose ID changes on every call."""
         if self._account is None:
-            with self._engine.use(
-                Action("ask container engine who it is", "read the container engine's ID")
-            ) as api:
+            with self._engine.use(Action("get container engine ID", "read the container engine's ID")) as api:
                 info = api.info()
             self._account = "" if "BuildahVersion" in info else str(info.get("ID") or "")
         return self._account
@@ -244,7 +242,7 @@ class DockerProvider(CommonCloudProvider):
     def _share(self, cluster: ClusterRecord, key: KeyPair) -> None:
         """Create the cluster's network and ``/home`` volume if they are missing."""
         tags = build_cluster_tags(cluster)
-        with self._engine.use(Action("make network", f"create network '{node.network_name(tags)}'")) as api:
+        with self._engine.use(Action.on("create network", node.network_name(tags))) as api:
             existing = api.networks(filters=labels.cluster_filter(tags.uuid))
             if existing:  # an adopted or imported cluster may have been renamed
                 tags = to_tags(existing[0]["Labels"])
@@ -257,7 +255,7 @@ class DockerProvider(CommonCloudProvider):
         self._shared_tags[tags.uuid] = tags
         self._mounts[tags.uuid] = {"/home": node.volume_name(tags), **self._volumes.prepare(cluster)}
         volume = node.volume_name(tags)
-        with self._engine.use(Action("make volume", f"create volume '{volume}'")) as api:
+        with self._engine.use(Action.on("create volume", volume)) as api:
             api.create_volume(volume, labels=to_strings(tags))  # no-op if it exists
 
     def _launch_with_fallback(
@@ -292,7 +290,7 @@ class DockerProvider(CommonCloudProvider):
         """Create and start a container. Idempotent for the same request token."""
         tags = replace(request.tags, node=name, batch=request.token)
         with self._engine.use(
-            Action("make container", f"create a container for node '{name}'"), InstanceError
+            Action("create container", f"create a container for node '{name}'"), InstanceError
         ) as api:
             shared = self._shared_tags.get(tags.uuid, tags)
             mounts = self._mounts.get(tags.uuid, {"/home": node.volume_name(shared)})

@@ -43,7 +43,7 @@ class Ec2Images(BakedImages):
         name = build_image_name(request.tags, new_uuid())
         tags = self._cloud.tags | {"Name": name, IMAGE_KEY: request.key} | to_strings(request.tags)
         image_id = self._cloud.call(
-            Action("make image", f"create an image from instance '{request.instance_id}'"),
+            Action("create image", f"create an image from instance '{request.instance_id}'"),
             lambda ec2: ec2.create_image(
                 InstanceId=request.instance_id,
                 Name=name,
@@ -119,7 +119,7 @@ def _remove_snapshot(snapshot: str, ec2: Any) -> None:
 
 
 def _list_images(cloud: Cloud, filters: dict[str, list[str]]) -> list[Any]:
-    found = cloud.paginate("list prepared images", "describe_images", "Images", filters, Owners=["self"])
+    found = cloud.paginate("list baked images", "describe_images", "Images", filters, Owners=["self"])
     return [image for image in found if image["State"] != "deregistered"]
 
 

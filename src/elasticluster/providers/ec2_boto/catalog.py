@@ -204,7 +204,7 @@ class Catalog:
             params = {"ImageIds": [wanted]}
         elif match or self._cloud.is_aws:
             params["Owners"] = owners
-        action, images = Action("look for image", f"look up image '{wanted}'"), []
+        action, images = Action.on("look up image", wanted), []
         with contextlib.suppress(ImageError):  # unknown image ID
             images = self._cloud.paginate(action, "describe_images", "Images", **params)
             # Public images are deprecated and hidden within two years (EC2 user guide, "Deprecate an AMI").
@@ -234,7 +234,7 @@ class Catalog:
     def _find_flavors(self, wanted: Collection[str]) -> dict[str, Any]:
         try:
             found = self._cloud.paginate_if_supported(
-                "look for flavors", "describe_instance_types", "InstanceTypes", InstanceTypes=[*wanted]
+                "look up flavors", "describe_instance_types", "InstanceTypes", InstanceTypes=[*wanted]
             )
         except FlavorError as exc:
             raise self._build_flavor_error(wanted) from exc

@@ -198,7 +198,7 @@ class Cloud(CloudClient["EC2Client"]):
             return None
         with self.translate_errors(f"query {service}"):
             try:
-                with trace.call(f"ask {service}"):
+                with trace.call(f"query {service}"):
                     return query(self.get_client(service))
             except self.get_sdk_errors() as exc:
                 log.debug("Query to %s failed: %s", service, exc)

@@ -72,7 +72,9 @@ class FixedIps:
             interface = machine.primary_interface  # EC2 accepts an instance ID only if there is no other
             target: Any = {"NetworkInterfaceId": interface} if interface else {"InstanceId": machine.id}
             self._cloud.call(
-                Action("give address", f"associate address {machine.fixed_ip} with instance '{machine.id}'"),
+                Action(
+                    "associate address", f"associate address {machine.fixed_ip} with instance '{machine.id}'"
+                ),
                 lambda ec2: ec2.associate_address(
                     AllocationId=address["AllocationId"], AllowReassociation=False, **target
                 ),

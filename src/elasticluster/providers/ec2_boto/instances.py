@@ -171,7 +171,7 @@ class Launch:
         def call() -> list[Machine]:
             launched = self.cloud.call(
                 Action(
-                    "make machines", f"launch {count} instance{'s' if count > 1 else ''} of kind '{kind}'"
+                    "create instances", f"launch {count} instance{'s' if count > 1 else ''} of kind '{kind}'"
                 ),
                 lambda ec2: ec2.run_instances(**parameters)["Instances"],
                 InstanceError,
@@ -308,7 +308,7 @@ def build_tag_spec(resource_type: str, tags: Mapping[str, str]) -> Any:
 
 def describe_instances(cloud: Cloud, filters: Mapping[str, Sequence[str]]) -> list[Any]:
     path, page = "Reservations[].Instances[]", {"PageSize": PAGE_SIZE}
-    action = Action("list machines", "list instances")
+    action = "list instances"
     return cloud.paginate(action, "describe_instances", path, filters, PaginationConfig=page)
 
 

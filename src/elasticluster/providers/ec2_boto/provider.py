@@ -491,7 +491,7 @@ class BotoCloudProvider(BatchCloudProvider):
 
     def _change_state(self, verb: str, ids: Sequence[str], operation: Any) -> None:
         label = f"'{ids[0]}'" + (f" and {len(ids) - 1} more" if len(ids) > 1 else "")
-        self._cloud.call(Action(f"{verb} machine", f"{verb} instance {label}"), operation, InstanceError)
+        self._cloud.call(Action(f"{verb} instance", f"{verb} instance {label}"), operation, InstanceError)
 
     def _console(self, instance_id: str) -> str:
         """Return an instance's console output.

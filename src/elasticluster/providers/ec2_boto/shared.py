@@ -67,7 +67,7 @@ class ElasticIps(Addresses):
     def attach(self, machine: Machine, known: Address | None) -> str:
         address = known or self._allocate(machine)
         self._cloud.call(
-            Action("give address", f"associate address {address.ip} with instance '{machine.id}'"),
+            Action("associate address", f"associate address {address.ip} with instance '{machine.id}'"),
             lambda ec2: ec2.associate_address(
                 AllocationId=address.id, InstanceId=machine.id, AllowReassociation=False
             ),
@@ -79,7 +79,7 @@ class ElasticIps(Addresses):
             if address.attachment:  # an associated address cannot be released
                 with errors.ignore_missing():
                     self._cloud.call(
-                        Action("take address", f"disassociate address '{address.ip}'"),
+                        Action.on("disassociate address", address.ip),
                         lambda ec2: ec2.disassociate_address(AssociationId=address.attachment),
                     )
             with errors.ignore_missing():
@@ -97,7 +97,7 @@ class ElasticIps(Addresses):
             INSTANCE_TAG: machine.id,
         }
         response = self._cloud.call(
-            Action("allocate address for machine", f"allocate an address for instance '{machine.id}'"),
+            Action("allocate address for instance", f"allocate an address for instance '{machine.id}'"),
             lambda ec2: ec2.allocate_address(
                 Domain="vpc", TagSpecifications=[build_tag_spec("elastic-ip", self._cloud.tags | ec2_tags)]
             ),
@@ -144,7 +144,7 @@ class Ec2Shared(SharedResources):
         name = self.build_resource_name(tags)
         vpc: Any = {"VpcId": network} if network else {}
         response = self._cloud.call(
-            Action("make security group", f"create security group '{name}'"),
+            Action.on("create security group", name),
             lambda ec2: ec2.create_security_group(
                 GroupName=name,
                 Description=f"ElastiCluster: machines of one cluster ({tags.uuid})",
@@ -187,7 +187,7 @@ class Ec2Shared(SharedResources):
         )
         with contextlib.suppress(ExistsError):
             self._cloud.call(
-                Action("make placement group", f"create placement group '{name}'"),
+                Action.on("create placement group", name),
                 lambda ec2: ec2.create_placement_group(
                     GroupName=name, Strategy="cluster", TagSpecifications=[tag_spec]
                 ),
@@ -253,7 +253,7 @@ class Ec2Shared(SharedResources):
             return super().list_deletable(cluster)
         filters = {"key": [f"{PREFIX}*"], "resource-type": [*_TYPES]}
         resource_tags: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
-        action = Action("list what is shared", "list shared resources")
+        action = "list shared resources"
         for tag in self._cloud.paginate(action, "describe_tags", "Tags", filters):
             resource_tags[tag["ResourceType"], tag["ResourceId"]][tag["Key"]] = tag["Value"]
         found = [(_TYPES[kind], name, to_tags(values)) for (kind, name), values in resource_tags.items()]

@@ -23,7 +23,7 @@ class GoogleImages(BakedImages):
     _cloud: Cloud
 
     def capture(self, request: ImageRequest) -> None:
-        action = Action("make image", f"create an image from '{request.instance_id}'")
+        action = Action("create image", f"create an image from '{request.instance_id}'")
         (instance,) = list_instances(self._cloud, name=request.instance_id)
         zone = to_machine(instance).zone
         path = f"zones/{zone}/instances/{request.instance_id}"
@@ -41,9 +41,7 @@ class GoogleImages(BakedImages):
             self._cloud.finish(action, creation, ImageError)
 
     def list_all(self) -> list[PreparedImage]:
-        found = self._cloud.list_all(
-            Action("list prepared images", "list baked images"), "global/images", filter=f"labels.{UUID}:*"
-        )
+        found = self._cloud.list_all("list baked images", "global/images", filter=f"labels.{UUID}:*")
         return [image for image in map(_to_image, found) if image.tags.uuid]
 
     def describe(self, image: str) -> PreparedImage | None:

@@ -56,7 +56,7 @@ class Catalog:
         )
 
     def find_flavor(self, wanted: str, zone: str) -> ApiResource | None:
-        action = Action("look for flavor", f"look up flavor '{wanted}'")
+        action = Action.on("look up flavor", wanted)
         return self._find(action, f"zones/{zone}/machineTypes/{wanted}")
 
     def find_reservation(self, path: str) -> ApiResource | None:
@@ -107,7 +107,7 @@ class Catalog:
     def region(self) -> ApiResource:
         """Check that all zones exist, and return the first zone's region with its quotas."""
         regions = {
-            name: self._cloud.find(Action("look at region", f"look up region '{name}'"), f"regions/{name}")
+            name: self._cloud.find(Action("get region", f"look up region '{name}'"), f"regions/{name}")
             for name in filter(None, dict.fromkeys(map(get_region, self._cloud.zones)))
         }
         found = [*filter(None, regions.values())]
@@ -144,7 +144,7 @@ class Catalog:
             kinds = ("", "family/") if _DATED_RE.search(wanted) else ("family/", "")  # the likelier one first
             candidates = [(public, kind, wanted) for kind in kinds] if public else []
             candidates += [(own, "", wanted), (own, "family/", wanted)]
-        action = Action("look for image", f"look up image '{wanted}'")
+        action = Action.on("look up image", wanted)
         paths = (
             f"projects/{project}/global/images/{kind}{name}"
             for project, kind, name in candidates
@@ -176,7 +176,7 @@ class Catalog:
 
     def _get_network(self) -> ApiResource:
         collection, _, name = self._cloud.network.rpartition("/")
-        network = self._find(Action("look for network", f"look up network '{name}'"), self._cloud.network)
+        network = self._find(Action.on("look up network", name), self._cloud.network)
         if network is None:
             known = [item["name"] for item in self._cloud.list_all("list networks", collection)]
             raise SubnetError(

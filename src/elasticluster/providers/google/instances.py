@@ -131,7 +131,9 @@ class InstanceBatch(Batch):
         """Request instances in one call, which creates as many as capacity allows."""
         names = [self.request.names[index] for index in indexes]
         kind = self.request.tags.kind or "node"
-        action = Action("make machines", f"create {len(names)} '{kind}' instance{'s' if names[1:] else ''}")
+        action = Action(
+            "create instances", f"create {len(names)} '{kind}' instance{'s' if names[1:] else ''}"
+        )
         # A bulk request cannot assign a reserved address.
         body = (
             self._build_instance(indexes[0], choice) if self._address else self._build_body(indexes, choice)
@@ -304,7 +306,7 @@ def wait_for_launches(cloud: Cloud, tokens: Iterable[str]) -> None:
 def list_instances(cloud: Cloud, cluster: str | None = None, name: str = "") -> list[ApiResource]:
     """List instances in all zones, by name or by cluster UUID (None for all clusters)."""
     query = f"name = {name}" if name else build_cluster_filter(cluster)
-    found = cloud.list_all(Action("list machines", "list instances"), "aggregated/instances", filter=query)
+    found = cloud.list_all("list instances", "aggregated/instances", filter=query)
     if name:
         return [instance for instance in found if instance["name"] == name]
     return [instance for instance in found if is_owned(get_cluster_label(instance), cluster)]

@@ -33,7 +33,7 @@ def ensure_policy(cloud: Cloud, tags: Tags, kind: str, zone: str) -> None:
         "description": json.dumps(to_strings(replace(tags, kind=kind, batch=""))),
         "groupPlacementPolicy": {"collocation": "COLLOCATED"},
     }
-    action = Action("make placement policy", f"create placement policy '{name}'")
+    action = Action.on("create placement policy", name)
     with contextlib.suppress(ExistsError):
         cloud.complete(action, "POST", f"regions/{get_region(zone)}/resourcePolicies", body)
 

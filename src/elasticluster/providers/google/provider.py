@@ -265,9 +265,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         if filter is None:
             wait_for_launches(self._cloud, self._machines.get_pending_batches(cluster))
             return super().list_instances(cluster)
-        found = self._cloud.list_all(
-            Action("list machines", "list instances"), "aggregated/instances", filter=filter
-        )
+        found = self._cloud.list_all("list instances", "aggregated/instances", filter=filter)
         return [*map(to_machine, found)]
 
     def start_instance(self, *args: Any, **kwargs: Any) -> str:
@@ -354,7 +352,7 @@ class GoogleCloudProvider(BatchCloudProvider):
 
         def delete(name: str) -> None:
             with suppress_if(is_missing):
-                action = Action("delete machine", f"delete instance '{name}'")
+                action = Action.on("delete instance", name)
                 self._cloud.change(action, "DELETE", self._get_instance_path(name), None, InstanceError)
 
         errors = run_each(delete, ids)
@@ -389,7 +387,7 @@ class GoogleCloudProvider(BatchCloudProvider):
         """
 
         def describe(name: str) -> Action:
-            return Action(f"{verb} machine", f"{verb} instance '{name}'")
+            return Action(f"{verb} instance", f"{verb} instance '{name}'")
 
         def submit(instance_id: str) -> ApiResource:
             path = f"{self._get_instance_path(instance_id)}/{verb}"

@@ -101,7 +101,7 @@ class GoogleShared:
         common = {"network": network, "direction": "INGRESS", "description": json.dumps(to_strings(tags))}
 
         def apply(name: str) -> None:
-            action = Action("make firewall rule", f"create firewall rule '{name}'")
+            action = Action.on("create firewall rule", name)
             rule = wanted.get(_get_purpose(name), {})
             if name not in existing:
                 with contextlib.suppress(ExistsError):  # created by a concurrent command

@@ -40,7 +40,7 @@ class GlanceImages(BakedImages):
         name = build_image_name(tags, tags.uuid)
         properties = to_strings(tags) | {IMAGE_KEY: request.key, _SOURCE: server}
         created = self._cloud.call(
-            Action("make image", f"create an image from server '{server}'"),
+            Action("create image", f"create an image from server '{server}'"),
             lambda api: api.compute.create_server_image(server, name, properties),
             ImageError,
             repeat=False,
@@ -59,7 +59,7 @@ class GlanceImages(BakedImages):
 
     def list_all(self) -> list[PreparedImage]:
         found = self._cloud.call(
-            "list prepared images", lambda api: [*api.image.images(owner=api.current_project_id)]
+            "list baked images", lambda api: [*api.image.images(owner=api.current_project_id)]
         )
         return [image for image in map(_to_image, found) if image.tags.uuid]
 

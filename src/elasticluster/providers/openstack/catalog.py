@@ -136,7 +136,7 @@ class Catalog:
             found = [*list_images(name=wanted)] or [*filter(None, [api.image.find_image(wanted)])]
             return found or [*list_images(name=wanted, visibility="community")] or [*list_images()]
 
-        candidates = self._cloud.call(Action("look for image", f"look up image '{wanted}'"), search)
+        candidates = self._cloud.call(Action.on("look up image", wanted), search)
         image = select_by_id_or_name(wanted, candidates, "images", ImageError, f"Image '{wanted}' not found.")
         if image.status != "active":
             raise ImageError(

@@ -64,7 +64,7 @@ def select_quotas(needed: Mapping[str, int], quotas: Mapping[str, Quota]) -> dic
 
 def read_limits(cloud: Cloud) -> Any:
     """Return Nova's absolute limits."""
-    action = Action("ask for project's limits", "get the project's limits")
+    action = Action("get project limits", "get the project's limits")
     return cloud.call(action, lambda api: api.compute.get_limits().absolute)
 
 
@@ -73,7 +73,7 @@ def read_quotas(cloud: Cloud) -> dict[str, Quota]:
     absolute = read_limits(cloud)
     path = f"/quotas/{cloud.project_id()}/details.json"
     response = cloud.call(
-        Action("ask for project's quotas", "get the project's quotas"), lambda api: api.network.get(path)
+        Action("get project quotas", "get the project's quotas"), lambda api: api.network.get(path)
     )
     details = response.json().get("quota", {}) if response.ok else {}  # an optional Neutron extension
     nova = {

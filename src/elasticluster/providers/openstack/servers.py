@@ -185,7 +185,7 @@ def get_server(cloud: Cloud, instance_id: str) -> Any:
         except NotFoundException:
             return None
 
-    return cloud.call(Action("look at server", f"get server '{instance_id}'"), get)
+    return cloud.call(Action.on("get server", instance_id), get)
 
 
 @functools.cache
@@ -269,7 +269,7 @@ class ServerBatch(Batch):
         self._needs_refresh = True
         try:
             self._cloud.call(
-                Action("make servers", f"create servers for cluster '{self.request.tags.name}'"),
+                Action("create servers", f"create servers for cluster '{self.request.tags.name}'"),
                 lambda api: api.compute.create_server(**arguments),
                 InstanceError,
                 repeat=False,

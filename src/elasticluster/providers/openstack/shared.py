@@ -97,7 +97,7 @@ class FloatingIps(Addresses):
             if address.port_id not in (None, "", port):  # not a SubnetError, which marks the server as broken
                 raise CloudProviderError(build_in_use_error(network, f"port '{address.port_id}'").message)
             self._cloud.call(
-                Action("give address", f"associate address {network} with server '{machine.id}'"),
+                Action("associate address", f"associate address {network} with server '{machine.id}'"),
                 lambda api: api.network.update_ip(address, port_id=port),
             )
             return network
@@ -138,7 +138,9 @@ class OpenStackShared(SharedResources):
 
     def make_group(self, tags: Tags, network: str) -> Group:
         return self._cloud.call(
-            Action("make security group for cluster", f"create the security group for cluster '{tags.name}'"),
+            Action(
+                "create security group for cluster", f"create the security group for cluster '{tags.name}'"
+            ),
             lambda api: _to_group(
                 api.network.create_security_group(name=full_name(tags), description=encode_description(tags))
             ),
@@ -192,7 +194,7 @@ class OpenStackShared(SharedResources):
 
     def key(self, name: str) -> tuple[str, str] | None:
         key_pair = self._cloud.call(
-            Action("look for key pair", f"look up key pair '{name}'"),
+            Action.on("look up key pair", name),
             lambda api: next((pair for pair in api.compute.keypairs() if pair.name == name), None),
         )
         return (key_pair.public_key or "", key_pair.fingerprint or "") if key_pair else None
@@ -267,7 +269,7 @@ class OpenStackShared(SharedResources):
 
         def create() -> str:
             return self._cloud.call(
-                Action("make server group", f"create server group '{name}'"),
+                Action.on("create server group", name),
                 lambda api: str(api.compute.create_server_group(name=name, **options).id),
                 QuotaError,
                 repeat=False,
@@ -296,7 +298,7 @@ class OpenStackShared(SharedResources):
 def get_floating_ip(cloud: Cloud, address: str) -> Any:
     """Look up a floating IP address that is already allocated to the project."""
     found = cloud.call(
-        Action("look for floating IP address", f"look up floating IP address '{address}'"),
+        Action.on("look up floating IP address", address),
         lambda api: [*api.network.ips(floating_ip_address=address, project_id=api.current_project_id)],
     )
     if not found:
