@@ -34,7 +34,6 @@ INTERNAL = {
     "setup",
     "ssh",
     "state",
-    "utils",
 }
 EVERYWHERE = {"--help", "--verbose", "--storage", "--config"}
 

@@ -17,6 +17,7 @@ from elasticluster.repository import JsonRepository
 pytestmark = pytest.mark.usefixtures("source_tree")
 
 PLAIN_CLOUD = """
+from elasticluster.engine.ports import SetupProvider
 from elasticluster.providers import AbstractCloudProvider, AbstractSetupProvider
 
 class Cloud(AbstractCloudProvider):
@@ -32,16 +33,13 @@ class Cloud(AbstractCloudProvider):
     def is_instance_running(self, instance_id):
         return True
 
-class Setup(AbstractSetupProvider):
+class Setup(AbstractSetupProvider, SetupProvider):
     def setup(self, job, tell):
         raise AssertionError("nothing is to be configured")
 
     make_secrets = leave = setup_cluster = setup
 
     def cleanup(self, cluster=None):
-        pass
-
-    def check(self, cluster):
         pass
 
     def busy(self, job, tell):

@@ -5,11 +5,9 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable
 from importlib import import_module, metadata
-from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.support.snapshots import Snapshot
 
 import elasticluster
 from elasticluster import exceptions
@@ -116,7 +114,6 @@ SIGNATURES = {
     "elasticluster.repository:MultiDiskRepository.migrate_cluster": "self, cluster",
     "elasticluster.repository:PickleRepository": "storage_path",
     "elasticluster.repository:YamlRepository": "storage_path",
-    "elasticluster.repository:migrate_cluster": "cluster",
     "elasticluster.subcommands:AbstractCommand": "params",
     "elasticluster.subcommands:AbstractCommand.execute": "self",
     "elasticluster.subcommands:AbstractCommand.pre_run": "self",
@@ -260,29 +257,6 @@ def test_signature_is_as_documented(path: str, text: str) -> None:
 def test_package_exports_the_documented_name(name: str) -> None:
     assert getattr(elasticluster, name) is not None
     assert name in dir(elasticluster)
-
-
-@pytest.mark.parametrize(
-    ("module", "message"),
-    [
-        ("providers.azure_provider", ["AzureCloudProvider"]),
-        ("providers.libcloud_provider", ["LibCloudProvider"]),
-        ("providers.opennebula", ["OpenNebulaCloudProvider", "OpenNebula"]),
-        ("utils", ["elasticluster.utils"]),
-    ],
-)
-def test_removed_module_raises_a_helpful_import_error(
-    module: str, message: list[str], snapshot: Snapshot
-) -> None:
-    with snapshot.raises(ImportError, *message):
-        import_module(f"elasticluster.{module}")
-
-
-def test_version_1_3_main_module_api_is_available() -> None:
-    from elasticluster.__main__ import ElastiCluster, main
-
-    assert ElastiCluster.default_configuration_file == str(Path("~/.elasticluster/config").expanduser())
-    assert inspect.signature(main) == inspect.signature(found("elasticluster.main:main"))
 
 
 def test_version_attribute_matches_package_metadata() -> None:

@@ -1,1 +1,1 @@
-"""What the Python API needs to accept the arguments and dictionaries of earlier releases."""
+"""What the Python API needs to accept the arguments and dictionaries of version 1.x."""

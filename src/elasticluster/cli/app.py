@@ -12,8 +12,7 @@ from typing import Any, NoReturn
 
 from elasticluster._util.hints import use_options
 from elasticluster.cli import plugins, streams
-from elasticluster.cli.abbreviations import RESERVED_COMMANDS, StableAbbreviationParser
-from elasticluster.cli.catalog import COMMANDS
+from elasticluster.cli.catalog import COMMANDS, RESERVED_COMMANDS
 from elasticluster.cli.command import AbstractCommand, Command, list_global_options, say
 from elasticluster.cli.exit_codes import EXIT_CODES
 from elasticluster.cli.help import format_unknown_command, get_command_parsers, group_commands
@@ -212,7 +211,7 @@ def _get_help_formatter() -> Any:
     return RawDescriptionRichHelpFormatter
 
 
-class _Parser(StableAbbreviationParser):
+class _Parser(argparse.ArgumentParser):
     """A parser that propagates errors when writing help text, instead of ignoring them like argparse."""
 
     argv: Sequence[str] = ()

@@ -74,3 +74,10 @@ GROUPS = {
     ),
 }
 COMMANDS = {entry.name: entry for group in GROUPS.values() for entry in group}
+
+RESERVED_COMMANDS = {
+    *("adopt", "bake", "completion", "config", "export", "gc", "gc3pie-config", "import", "list"),
+    *("list-nodes", "list-templates", "migrate", "open", "pause", "remove-node", "resize", "resume"),
+    *("setup", "sftp", "ssh", "ssh-config", "start", "status", "stop", "volumes"),
+}
+"""Names that plugins cannot use. Do not add a new command, because a plugin may already have its name."""

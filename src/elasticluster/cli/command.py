@@ -171,9 +171,6 @@ class AbstractCommand(ABC):
         if answer.strip().lower() not in ("y", "yes"):
             raise ConfirmationRefused("Nothing was changed.")
 
-    def require_terminal(self) -> None:  # noqa: B027 - intentionally empty
-        """Do nothing. Kept for older plugins; :meth:`confirm` no longer needs a terminal."""
-
     def line(self, *words: str) -> str:
         """Format a command line with this command's ``-c`` and ``-s`` options, masking passwords."""
         with use_options(list_global_options(self.params)):

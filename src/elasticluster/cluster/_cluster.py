@@ -1113,11 +1113,6 @@ class Cluster(DictAccessMixin):
         """Return the plan that :meth:`stop` would follow, without changing anything."""
         return stop.read_stop_plan(self.record, self._handle.context())
 
-    # Aliases for backward compatibility.
-    look_ahead = preview_start
-    plan_to_stop = preview_stop
-    running_machines = running_instances
-
     # Dictionary access
 
     def keys(self) -> list[str]:

@@ -46,7 +46,7 @@ def resolve_provider(section: Section, report: Report) -> str:
     key, load = (PROVIDER, load_cloud_keys) if is_cloud else (SETUP_PROVIDER, registry.setup_keys)
     name: str = parse_section([key], section, report.problems).get(key.name, "")
     name = get_canonical_name(name) if is_cloud else name
-    if not name or (registry.locate_bundled_cloud(name) if is_cloud else name in registry.SETUPS):
+    if not name or name in (bundled.CLOUDS if is_cloud else registry.SETUPS):
         return name
     try:
         if ":" not in name and not (is_cloud and name in UNSUPPORTED_PROVIDERS):

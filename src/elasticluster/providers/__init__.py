@@ -15,14 +15,6 @@ if TYPE_CHECKING:
 __all__ = ["AbstractCloudProvider", "AbstractSetupProvider"]
 
 
-def format_missing_provider(name: str, cloud: str) -> str:
-    """Return the import error message for a documented provider that this version lacks."""
-    return (
-        f"This version of ElastiCluster does not include {name}, the provider for {cloud}. Use "
-        "elasticluster.DockerProvider or a custom provider."
-    )
-
-
 def create_lazy_getattr(package: str, module: str, *names: str) -> Callable[[str], Any]:
     """Return a package-level ``__getattr__`` that imports `names` from a submodule on first use."""
 

@@ -21,7 +21,6 @@ from elasticluster.engine.ports import LogCommand, SetupJob, SetupProvider
 from elasticluster.engine.wait import SystemClock
 from elasticluster.model import ClusterRecord, Json, NodeRecord, Page, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider
-from elasticluster.providers.legacy_setup import GroupList
 from elasticluster.providers.registry import get_capabilities
 from elasticluster.setup import demand, holds, jobs, secrets, usage
 from elasticluster.setup.activity import list_activity_probes
@@ -68,8 +67,6 @@ SETUP_KEYS = (
 """Keys of ``[setup/NAME]``, besides groups and variables. Any other ``ansible_NAME`` is exported to Ansible
 as ``ANSIBLE_NAME``, and set as a variable of that name on all nodes."""
 
-Scheduler = SystemStatus  # former name
-
 _OWN_KEYS = frozenset(key.name for key in SETUP_KEYS)
 
 
@@ -110,7 +107,7 @@ class AnsibleSetupProvider(AbstractSetupProvider, SetupProvider):
         ansible_module_dir: str | bool | None = None,  # noqa: FBT001 - 1.3 had a boolean here
         **extra_conf: Any,
     ) -> None:
-        self.groups: dict[str, Any] = {kind: GroupList(names) for kind, names in groups.items()}
+        self.groups: dict[str, Any] = {kind: list(names) for kind, names in groups.items()}
         if self.init_arguments.get("groups") is groups:  # store later changes with the cluster
             self.init_arguments = {**self.init_arguments, "groups": self.groups}
         self.environment = {kind: dict(variables) for kind, variables in (environment_vars or {}).items()}

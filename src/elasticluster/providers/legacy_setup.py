@@ -5,7 +5,6 @@ from __future__ import annotations
 import inspect
 import logging
 from collections.abc import Callable
-from typing import Any
 
 from elasticluster.engine.events import Listener
 from elasticluster.engine.ports import SetupJob, SetupProvider
@@ -14,28 +13,6 @@ from elasticluster.model import ClusterRecord, SetupResult
 from elasticluster.providers.base import AbstractSetupProvider, format_redacted_error
 
 log = logging.getLogger("elasticluster")
-
-
-class GroupList(list[str]):
-    """A list of group names that can also be compared and concatenated with tuples.
-
-    Some existing programs expect a list, and others expect a tuple.
-    """
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, list | tuple) and [*self] == [*other]
-
-    def __ne__(self, other: object) -> bool:
-        return not self == other
-
-    def __hash__(self) -> int:  # type: ignore[override]
-        return hash(tuple(self))
-
-    def __add__(self, other: Any) -> Any:
-        return GroupList([*self, *other])
-
-    def __radd__(self, other: Any) -> Any:
-        return (*other, *self) if isinstance(other, tuple) else NotImplemented
 
 
 class LegacySetupAdapter(SetupProvider):
@@ -53,10 +30,6 @@ class LegacySetupAdapter(SetupProvider):
     ) -> None:
         self._provider = provider
         self._sync_cluster = sync_cluster
-        if all(hasattr(provider, name) for name in ("check", "make_secrets", "setup", "busy", "leave")):
-            for name in vars(SetupProvider):  # it implements an earlier, smaller version of the protocol
-                if not name.startswith("_") and getattr(provider, name, None):
-                    setattr(self, name, getattr(provider, name))
 
     def setup(self, job: SetupJob, tell: Listener) -> SetupResult:
         if self._provider is None:

@@ -27,9 +27,6 @@ from elasticluster.providers.recorded import build_stored_arguments, check_token
 
 log = logging.getLogger("elasticluster")
 
-_OVERRIDABLE = ("ssh",)
-"""Bundled providers that a plugin of the same name replaces, because the plugin may be older."""
-
 SETUPS: Mapping[str, str] = {"ansible": "elasticluster.providers.ansible_provider:AnsibleSetupProvider"}
 """Bundled providers are listed here to avoid scanning entry points."""
 
@@ -45,14 +42,9 @@ class _Registry(NamedTuple):
     def names(self) -> list[str]:
         return sorted({*self.bundled, *(point.name for point in offered(self.group))})
 
-    def locate_bundled(self, name: str) -> str:
-        """Return the import path of a bundled provider, or an empty string if `name` is not one."""
-        points = offered(self.group) if name in _OVERRIDABLE else ()
-        return "" if any(point.name == name for point in points) else self.bundled.get(name, "")
-
     def find(self, name: str) -> type[Any]:
         """Return a provider class by name or by ``package.module:Class`` path."""
-        path = self.locate_bundled(name) or (name if ":" in name else "")
+        path = self.bundled.get(name) or (name if ":" in name else "")
         points = () if path else offered(self.group)
         path = path or next((f"{point.module}:{point.attr}" for point in points if point.name == name), "")
         if not path:
@@ -78,7 +70,7 @@ class _Registry(NamedTuple):
 
 _CLOUD = _Registry("cloud provider", CLOUDS, CLOUD_GROUP, AbstractCloudProvider)
 _SETUP = _Registry("setup provider", SETUPS, SETUP_GROUP, AbstractSetupProvider)
-cloud_class, cloud_names, locate_bundled_cloud = _CLOUD.find, _CLOUD.names, _CLOUD.locate_bundled
+cloud_class, cloud_names = _CLOUD.find, _CLOUD.names
 setup_class, setup_names = _SETUP.find, _SETUP.names
 
 _COMMON_SETUP_ARGS = frozenset({"groups", "environment_vars", "sudo", "sudo_user"})
@@ -149,7 +141,7 @@ def cloud_keys(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]]:
 
 def load_key_tables(name: str) -> tuple[tuple[Key, ...], tuple[Key, ...]] | None:
     """Like :func:`cloud_keys`, but return None if the module defines neither table."""
-    path = _CLOUD.locate_bundled(name)
+    path = CLOUDS.get(name)
     module = importlib.import_module(path.partition(":")[0]) if path else inspect.getmodule(cloud_class(name))
     if not hasattr(module, "CLOUD_KEYS") and not hasattr(module, "NODE_KEYS"):
         return None
@@ -174,10 +166,7 @@ def build_provider_ref(provider: object) -> ComponentRef:
         module, _, class_name = path.partition(":")
         if cls.__name__ == class_name and f"{cls.__module__}.".startswith(f"{module}."):
             keys = cloud_keys(name)[0] if name in CLOUDS else ()
-            is_replaced = name in CLOUDS and not _CLOUD.locate_bundled(name)
-            return ComponentRef(
-                type=path if is_replaced else name, args=build_stored_arguments(arguments, keys)
-            )
+            return ComponentRef(type=name, args=build_stored_arguments(arguments, keys))
     keys = tuple(getattr(inspect.getmodule(cls), "CLOUD_KEYS", ()))
     return ComponentRef(
         type=f"{cls.__module__}:{cls.__qualname__}", args=build_stored_arguments(arguments, keys)

@@ -14,7 +14,6 @@ from elasticluster.repository._repository import (
     MultiDiskRepository,
     PickleRepository,
     YamlRepository,
-    migrate_cluster,
 )
 from elasticluster.repository._sql import SqlRepository
 
@@ -28,5 +27,4 @@ __all__ = [
     "PickleRepository",
     "SqlRepository",
     "YamlRepository",
-    "migrate_cluster",
 ]

@@ -300,11 +300,6 @@ ClusterRepository = PickleRepository
 """Legacy alias of :class:`PickleRepository`."""
 
 
-def migrate_cluster(cluster: Cluster) -> Cluster:
-    """Return the cluster unchanged. Kept for 1.x programs; loading a cluster already migrates it."""
-    return cluster
-
-
 class MultiDiskRepository(DiskRepository):
     """Reads clusters in all formats and saves each in its existing format.
 

@@ -237,7 +237,7 @@ def test_configurator_creates_clusters_and_providers_from_a_dict(by_hand, tmp_pa
     assert isinstance(configurator.create_cloud_provider("mini"), DockerProvider)
     setup = configurator.create_setup_provider("mini", name="mine")
     assert isinstance(setup, AnsibleSetupProvider)
-    assert setup.groups == {"node": ("slurm_master", "slurm_worker")}
+    assert setup.groups == {"node": ["slurm_master", "slurm_worker"]}
     assert configurator.cluster_conf is by_hand
 
 

@@ -24,7 +24,7 @@ def cluster() -> ClusterRecord:
 
 def test_provider_accepts_documented_positional_arguments() -> None:
     provider = AnsibleSetupProvider(GROUPS, "/p.yml", {"compute": {"a": "1"}}, "/s", False, "admin", "/m")  # noqa: FBT003
-    assert provider.groups == {"frontend": ("slurm_master",), "compute": ("slurm_clients",)}
+    assert provider.groups == {"frontend": ["slurm_master"], "compute": ["slurm_clients"]}
     assert provider.environment == {"compute": {"a": "1"}}
     assert provider._settings.playbook == "/p.yml"
     assert provider._settings.storage_path == "/s"

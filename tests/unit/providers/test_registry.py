@@ -261,11 +261,3 @@ def test_hint_for_a_missing_sdk_does_not_suggest_the_elasticluster_package(
     with snapshot.raises(ConfigurationError, name, extra, "install") as caught:
         registry.check_installed(ComponentRef(type=name))
     assert "elasticluster[" not in str(caught.value)
-
-
-def test_plugin_named_ssh_replaces_the_bundled_provider(third_party: str, tmp_path: Path) -> None:
-    bundled = registry.make_cloud_provider(ComponentRef(type="ssh"))
-    (tmp_path / "third_party-1.dist-info/entry_points.txt").write_text(ENTRY_POINT.replace("attic", "ssh"))
-    assert registry.cloud_class("ssh").__name__ == "Mine"
-    assert [key.name for key in registry.cloud_keys("ssh")[0]] == ["zone"]
-    assert registry.cloud_class(registry.build_provider_ref(bundled).type) is type(bundled)
