@@ -448,7 +448,7 @@ def test_failed_resume_names_a_frontend_that_it_could_not_pause_again(site):
 
 def test_frontend_of_the_previous_release_accepts_changes_until_setup_upgrades_it(site):
     site.start()
-    site.frontends.version = codec.OLDEST_WRITABLE_VERSION
+    site.frontends.version = codec.CURRENT_VERSION - 1
     site.ok("resize a --add 1:compute --yes")
     site.wait(1)
     for command in ("pause a --yes", "resume a"):

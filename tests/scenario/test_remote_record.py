@@ -465,16 +465,6 @@ def test_frontend_cannot_make_a_client_destroy_another_cluster(world, managed):
     assert victim in managed.cloud.machines
 
 
-def test_outdated_frontend_is_read_only_until_setup_upgrades_it(world, managed):
-    managed.grow(1)
-    managed.frontends.version = codec.OLDEST_WRITABLE_VERSION - 1
-    before = managed.remote
-    result = world.run("resize a --add 1:compute --yes")
-    assert (result.code, managed.remote) == (os.EX_DATAERR, before)
-    world.ok(result.find_command("setup"))
-    managed.assert_consistent()
-
-
 @pytest.mark.parametrize("command", ["setup a", "start a", "resume a"])
 def test_broken_software_is_reinstalled_and_the_frontends_record_is_kept(world, managed, command):
     managed.grow(1)

@@ -123,9 +123,6 @@ MIGRATIONS: tuple[Migration, ...] = (
 
 CURRENT_VERSION = 1 + len(MIGRATIONS)
 
-OLDEST_WRITABLE_VERSION = 5
-"""The oldest version that :func:`encode` can write, for a frontend that has not been upgraded yet."""
-
 _VERSION_LIMIT = 1 << 31  # larger integers may be too long to print
 
 _DECODERS = Decoders(exact=True)

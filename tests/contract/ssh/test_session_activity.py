@@ -60,29 +60,12 @@ def test_login_probe_of_status_and_the_autoscaler_does_not_count(node, sessions)
     assert not sessions.has_started()
 
 
-def test_sessions_do_not_count_while_an_older_release_sends_queries(node, sessions, connection, monkeypatch):
-    query, list_processes = RemoteCommand(["sh", "-c", "echo started; read -r line"]), monitor.list_processes
+def test_monitor_reports_a_short_session_as_activity(node, sessions, connection, monkeypatch):
     monkeypatch.setattr(monitor, "find_busy_process", lambda *_: "")
     monkeypatch.setattr(monitor.Terminals, "were_used", lambda _: False)
-    monkeypatch.setattr(
-        monitor,
-        "list_processes",
-        lambda: {
-            pid: process
-            for pid, process in list_processes().items()
-            if process.name.startswith("sshd") or query.encode().split()[-1] in process.command
-        },
-    )
-    sampler, found = monitor.Sampler([], [], sessions), []
-    for command in (query, query.encode()):  # a plain line is sent without the mark
-        with connection.open(node.pinned(), command, silence=60, limit=1000) as session:
-            while session.stdout.readline() != b"started\n":
-                pass
-            connection.output(node.pinned(), "true", 60)
-            found.append(sampler.find_activity(60))
-            session.stdin.close()
-            session.wait()
-    assert found == ["SSH session", ""]
+    sampler = monitor.Sampler([], [], sessions)
+    connection.output(node.pinned(), "true", 60)
+    assert [sampler.find_activity(60), sampler.find_activity(60)] == ["SSH session", ""]
 
 
 def test_no_hook_is_added_if_sshd_would_drop_the_mark_of_our_sessions(tmp_path):

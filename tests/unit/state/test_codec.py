@@ -22,7 +22,7 @@ from elasticluster.model import (
     NodeSpec,
     NodeState,
 )
-from elasticluster.state.codec import CURRENT_VERSION, OLDEST_WRITABLE_VERSION, decode, encode
+from elasticluster.state.codec import CURRENT_VERSION, decode, encode
 
 FAILURE = Failure(layer=Layer.HOST_KEY, message="wrong", evidence="e")
 SPEC = NodeSpec(
@@ -216,4 +216,4 @@ def test_earlier_record_whose_setup_failed_on_a_node_has_worked_only_if_it_is_re
 
 def test_record_can_be_written_in_the_format_of_a_frontend_that_has_not_been_upgraded() -> None:
     stored = json.loads((RELEASED / "1d0934b0/record.json").read_text())
-    assert encode(decode(stored, "stored"), OLDEST_WRITABLE_VERSION) == stored
+    assert encode(decode(stored, "stored"), stored["version"]) == stored

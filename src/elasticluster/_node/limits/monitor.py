@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from elasticluster._node.limits.probes import Probe
-from elasticluster._node.limits.sessions import AUTOMATIC, BASHRC, SshSessions, Terminals
+from elasticluster._node.limits.sessions import BASHRC, SshSessions, Terminals
 from elasticluster._node.limits.volatile import VolatileFiles
 from elasticluster.playbooks.nodelib import replace_file
 from elasticluster.playbooks.nodelib import run as run_command
@@ -32,7 +32,6 @@ HEARTBEAT = Path("/run/elasticluster-controller")
 POLL_SECONDS = 10
 REPORT_SECONDS = 15  # how long a worker may take to report activity
 LEASE_SECONDS = 1800  # how long a worker stays on with neither a coordinator nor work
-OLD_CLIENT_SECONDS = 3600  # how long a query from a release up to 2.1.0 disables counting SSH sessions
 FINISHED = "finished"  # a file in RUN, which the autoscaler touches while only a run's results are left
 FINISHED_SECONDS = 60  # how long that is valid
 FINISHED_IDLE_LIMIT = 120  # the idle limit meanwhile
@@ -97,17 +96,6 @@ def is_query(process: Process, processes: dict[int, Process]) -> bool:
     return ACTIVE_FLAG not in process.command
 
 
-def has_unmarked_query(processes: dict[int, Process]) -> bool:
-    """Return whether a query is running in an SSH session that looks like a user's."""
-    for pid, process in processes.items():
-        is_session = process.parent in processes and processes[process.parent].name.startswith("sshd")
-        if is_session and is_query(process, processes):
-            environment = read_text(Path(f"/proc/{pid}/environ"))
-            if environment and f"{AUTOMATIC}=" not in environment:
-                return True
-    return False
-
-
 def is_idle_shell(process: Process) -> bool:
     """Return whether a process is a shell that was given no script or command, other than another shell."""
     words = process.command.replace("\0", " ").split()[1:]
@@ -167,7 +155,7 @@ class Sampler:
     def __init__(
         self, probes: list[dict[str, Any]], job_processes: list[str], sessions: SshSessions | None = None
     ) -> None:
-        self._sampled, self._probed, self._old_client_seen = time.time(), 0.0, 0.0
+        self._sampled, self._probed = time.time(), 0.0
         self._probes = [Probe(config, self._sampled, HEARTBEAT) for config in probes]
         self._job_processes, self._processes = tuple(job_processes), list_processes()
         self._sessions, self._terminals = sessions, Terminals()
@@ -180,7 +168,8 @@ class Sampler:
         before, since = self._processes, self._sampled
         self._processes, self._sampled = list_processes(), time.time()
         seconds = max(self._sampled - since, POLL_SECONDS)
-        has_session, has_input = self._has_new_session(), self._terminals.were_used()
+        has_session = self._sessions is not None and self._sessions.has_started()
+        has_input = self._terminals.were_used()
         if name := find_busy_process(before, self._processes, seconds, self._job_processes):
             return f"process {name}"
         if has_input or has_session:
@@ -191,17 +180,6 @@ class Sampler:
         # Run them all, or a later one would report the same moment again at the next check.
         found = [probe.find_activity(self._sampled) for probe in self._probes]
         return next(filter(None, found), "")
-
-    def _has_new_session(self) -> bool:
-        """Return whether a user has started an SSH session.
-
-        Older releases do not mark their own sessions, so all sessions are ignored for a while after one of
-        their queries.
-        """
-        if has_unmarked_query(self._processes):
-            self._old_client_seen = self._sampled
-        has_started = self._sessions is not None and self._sessions.has_started()
-        return has_started and self._sampled - self._old_client_seen > OLD_CLIENT_SECONDS
 
 
 def parse_serial(deadlines: str) -> int:

@@ -269,7 +269,7 @@ class Mirror:
             self._repair(link, self._store.load(self._handle.name))
             self._rebase(self._store.load(self._handle.name))
             self.catch_up()
-        replaceable = link.obstacle in (Obstacle.OLDER, Obstacle.DAMAGED) and action in _RECONCILING
+        replaceable = link.obstacle is Obstacle.DAMAGED and action in _RECONCILING
         if replaceable or link.obstacle is Obstacle.MISSING:
             self._take_over(link)
         if link.obstacle:
@@ -299,9 +299,8 @@ class Mirror:
             f"Taking the record back from the frontend, because {link.reason}. "
             "Its autoscaler is off until a `setup` or `start` succeeds."
         )
-        handle.listener(Notice(text) if link.obstacle is Obstacle.OLDER else Warned(text))
-        mirror = self._store.load(handle.name)
-        mirror = mirror if link.obstacle is Obstacle.OLDER else note_gap(mirror)
+        handle.listener(Warned(text))
+        mirror = note_gap(self._store.load(handle.name))
         stored = as_authoritative(reconcile(mirror, context, listing, adopt=True))
         link.reclaim(stored)
         self._rebase(stored)

@@ -41,7 +41,6 @@ class Obstacle(Enum):
     BUSY = auto()  # the client did not wait for the autoscaler's round
     BROKEN = auto()  # the frontend answers, but its software does not start
     NEWER = auto()
-    OLDER = auto()
     DAMAGED = auto()
     MISSING = auto()
 
@@ -96,8 +95,6 @@ class Link:
         except (RefusedError, RejectedError) as error:
             self._obstruct(Obstacle.DAMAGED, f"its record is unusable: {error.message}")
         else:
-            if session.version < codec.OLDEST_WRITABLE_VERSION:
-                self._obstruct(Obstacle.OLDER, "it runs an earlier release of ElastiCluster")
             try:
                 if self._mirror != mirror:
                     self._store.save(self._mirror)
@@ -170,7 +167,6 @@ class Link:
     def build_error(self, record: ClusterRecord) -> StateError:
         hints = {
             Obstacle.NEWER: "Upgrade ElastiCluster on this computer.",
-            Obstacle.OLDER: f"To upgrade it: {CommandLine('setup', record.name)}",
             Obstacle.DAMAGED: f"To replace it with this computer's copy: {CommandLine('setup', record.name)}",
             Obstacle.BROKEN: f"To reinstall it: {CommandLine('setup', record.name)}",
             Obstacle.BUSY: "Run the command again.",

@@ -40,11 +40,6 @@ def create_directory(path: Path) -> None:
 
 
 ACTIONS = {"--create-scratch": create_directory, "--delete-scratch": delete_directory}
-# Nodes that were set up by an older version have a wrapper without these actions.
-REMOTE_ACTION = """
-if [ -d /usr/local/lib/slurm-pbs ]; then exec "$0" "$@"; fi
-if [ "$1" = --delete-scratch ]; then rm -rf --one-file-system "$2"; else mkdir -m 700 "$2" "$2/tmp"; fi
-"""
 
 
 @contextmanager
@@ -55,7 +50,7 @@ def provide_directory(job_id: str, node_count: int) -> Iterator[Path]:
         ACTIONS[action](path)
         if node_count > 1:
             srun = ["srun", "--overlap", "--mpi=none", "--immediate=30", "--chdir=/", "--ntasks-per-node=1"]
-            srun += [f"--nodes={node_count}", f"--ntasks={node_count}", "/bin/sh", "-c", REMOTE_ACTION]
+            srun += [f"--nodes={node_count}", f"--ntasks={node_count}"]
             subprocess.call([*srun, JOB_WRAPPER, action, str(path)], stdin=subprocess.DEVNULL, stderr=stderr)
 
     try:
