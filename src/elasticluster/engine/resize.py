@@ -32,7 +32,6 @@ from elasticluster.engine.removal.checks import (
     add_undrained,
     check_data_loss,
     find_busy_nodes,
-    format_names,
     plan_removal,
 )
 from elasticluster.engine.removal.losses import find_data
@@ -61,6 +60,7 @@ from elasticluster.model import (
     Report,
     Verdict,
 )
+from elasticluster.naming import format_names
 
 __all__ = ["ShrinkOptions", "add_nodes", "check_quorum", "choose_nodes", "reject_paused", "remove_nodes"]
 

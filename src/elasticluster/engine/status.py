@@ -10,8 +10,7 @@ from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine._accounting.totals import Cost, estimate_cost
 from elasticluster.engine.backups import BackupStatus, read_backup_status
 from elasticluster.engine.inspection.inventory import read_inventory
-from elasticluster.engine.inspection.summary import ClusterState, read_state
-from elasticluster.engine.inspection.summary import was_set_up as was_set_up  # noqa: PLC0414 - re-exported
+from elasticluster.engine.inspection.summary import ClusterState, read_state, was_set_up
 from elasticluster.engine.interfaces.holds import HeldJob
 from elasticluster.engine.interfaces.systems import BATCH, UP, SystemStatus, Worker
 from elasticluster.engine.launch.connect import instance_state_failure, missing_instance_failure

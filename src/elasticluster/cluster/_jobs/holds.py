@@ -10,8 +10,8 @@ from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._jobs.watcher import restart_watchers
 from elasticluster.engine.events import Notice, Warned, ignore
 from elasticluster.engine.holds import list_held_jobs, release_jobs
+from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.interfaces.holds import HeldJob, describe_held_jobs, format_job_ids
-from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import ReadinessError
 
 log = logging.getLogger("elasticluster")

@@ -19,9 +19,9 @@ from elasticluster.cluster._workflows.base import Plan
 from elasticluster.cluster._workflows.start import Start
 from elasticluster.config.assignments import Changes
 from elasticluster.config.template import with_default_idle
+from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.interfaces.hosts import HostProvider
 from elasticluster.engine.scaling.service import ServiceState
-from elasticluster.engine.status import was_set_up
 from elasticluster.exceptions import ClusterError, ClusterSizeError, ElastiClusterError
 from elasticluster.model import ClusterRecord, Report, Verdict
 

@@ -23,7 +23,7 @@ from elasticluster.exceptions import (
     SetupProviderError,
 )
 from elasticluster.model import ClusterRecord, NodeRecord, NodeState
-from elasticluster.naming import format_names as format_names  # noqa: PLC0414 - re-exported
+from elasticluster.naming import format_names
 
 FORCE_HINT = "`--force` removes nodes without waiting for their jobs, which are lost."
 _DISCARD_HINT = "To remove the nodes anyway and permanently delete their data, add `--discard-data`."
