@@ -4,6 +4,7 @@ import json
 from typing import NamedTuple
 
 import pytest
+from tests.support.e2e import openpbs
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.images import slurm_image
 from tests.support.e2e.nodes import container
@@ -44,10 +45,19 @@ SYSTEMS = {
         f"{CONDOR} output=other hold=true",
         "condor_q -af ClusterId | wc -l",
     ),
+    "openpbs": System(  # its own log stays on the worker until the job ends
+        "pbspro",
+        "echo './job.sh >>log' | qsub -j oe -o /dev/null",
+        "qsub -h -o other job.sh",
+        "qselect | wc -l",
+    ),
 }
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(
+    scope="module",
+    params=[pytest.param(name, marks=openpbs.NEEDS_PACKAGE if name == "openpbs" else ()) for name in SYSTEMS],
+)
 def system(request):
     return SYSTEMS[request.param]
 
@@ -56,8 +66,9 @@ def system(request):
 def cluster(new_user, engine, system):
     user = new_user(f"held-{system.group}")
     groups = f"frontend_groups={system.group}_master\ncompute_groups={system.group}_worker"
-    setup = "global_var_slurm_mpi=no" if system.group == "slurm" else ""
-    configure(user, slurm_image(engine.api), setup=setup, cluster="compute_nodes=1", groups=groups)
+    setup = {"slurm": "global_var_slurm_mpi=no", "pbspro": openpbs.SETTING}.get(system.group, "")
+    image = openpbs.image if system.group == "pbspro" else slurm_image
+    configure(user, image(engine.api), setup=setup, cluster="compute_nodes=1", groups=groups)
     user.ok("start", "slurm", timeout=1200)
     user.ssh(SCRIPT)
     yield user
@@ -101,7 +112,7 @@ def test_release_spares_the_job_that_its_user_holds(cluster, system):
 
 
 def test_new_job_replaces_an_existing_log(cluster, system):
-    if system.group == "gridengine":  # it always appends
+    if system.group in ("gridengine", "pbspro"):  # these jobs always append
         cluster.ssh("rm log")
     cluster.ssh(system.submit)
     wait_for(lambda: cluster.ssh(system.count).strip() == "1", 120)

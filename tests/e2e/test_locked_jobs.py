@@ -1,9 +1,9 @@
-"""Locking an account stops its jobs on Grid Engine and HTCondor. test_software_removal.py covers Slurm."""
+"""Locking an account stops its jobs on each scheduler. test_software_removal.py covers Slurm."""
 
 from typing import NamedTuple
 
 import pytest
-from tests.support.e2e import slurm_template
+from tests.support.e2e import openpbs, slurm_template
 from tests.support.e2e.custom_playbook import wait_for
 
 pytestmark = [pytest.mark.e2e, pytest.mark.full]
@@ -33,10 +33,20 @@ HTCONDOR = Scheduler(
     "5",
     "condor_release guest02",
 )
+OPENPBS = Scheduler(
+    f"frontend_groups=pbspro_master\ncompute_groups=pbspro_worker\n{openpbs.SETTING}",
+    "qsub -J 1-9 job.sh; qsub job.sh",
+    "qstat -u guest02 | awk '/guest02/ {print $10}'",
+    "H",
+    "qrls $(qselect -u guest02)",
+)
 JOB = "printf '#!/bin/sh\\necho started >>/home/guest02/starts; exec sleep 3600\\n' >job.sh; chmod +x job.sh"
 
 
-@pytest.fixture(params=[GRID_ENGINE, HTCONDOR], ids=["gridengine", "htcondor"])
+@pytest.fixture(
+    params=[GRID_ENGINE, HTCONDOR, pytest.param(OPENPBS, marks=openpbs.NEEDS_PACKAGE)],
+    ids=["gridengine", "htcondor", "openpbs"],
+)
 def scheduler(request):
     return request.param
 

@@ -1,12 +1,8 @@
-"""Builds and uses OpenPBS in containers. The tests run in order.
-
-Set ``ELASTICLUSTER_TEST_OPENPBS`` to the source archive of the ``pbspro`` role's default release.
-"""
+"""OpenPBS in containers, installed from a package. The tests run in order."""
 
 from __future__ import annotations
 
 import json
-import os
 import re
 import subprocess
 from collections.abc import Iterator
@@ -15,38 +11,18 @@ from typing import Any
 
 import pytest
 import yaml
-from docker import APIClient, DockerClient
+from docker import DockerClient
 from tests.support.docs.blocks import run_job_examples
 from tests.support.e2e.custom_playbook import wait_for
-from tests.support.e2e.images import built
 from tests.support.e2e.job_stream import JOBS, Stream
 from tests.support.e2e.nodes import addresses_taken, container
+from tests.support.e2e.openpbs import NEEDS_PACKAGE, PACKAGE, image
 from tests.support.e2e.progress import wait_for_drain
 
-from elasticluster.providers.docker.client import Engine
-from elasticluster.providers.docker.images import ensure
 from elasticluster.setup.settings import PLAYBOOKS
 
-ARCHIVE = os.environ.get("ELASTICLUSTER_TEST_OPENPBS", "")
-pytestmark = [
-    pytest.mark.e2e,
-    pytest.mark.full,
-    pytest.mark.ordered,
-    pytest.mark.skipif(
-        not ARCHIVE, reason="ELASTICLUSTER_TEST_OPENPBS does not name an archive of OpenPBS's source"
-    ),
-]
+pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, NEEDS_PACKAGE]
 
-PACKAGES = ("dnsmasq-base", "libmunge-dev", "munge", "nftables", "postgresql", "procps")
-WITH_PACKAGES = """
-FROM {base}
-RUN mkdir -p /etc/postgresql-common \\
-    && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \\
-    && apt-get -qq update \\
-    && DEBIAN_FRONTEND=noninteractive apt-get -qq -o Dpkg::Options::=--force-unsafe-io \\
-        install -y --no-install-recommends {packages} \\
-    && systemctl disable munge postgresql && rm -rf /etc/munge/munge.key /var/lib/apt/lists/*
-"""
 CONFIGURATION = """
 [cloud/local]
 provider=docker
@@ -57,7 +33,7 @@ image_user=debian
 [setup/openpbs]
 frontend_groups=pbspro_master
 compute_groups=pbspro_worker
-global_var_pbspro_archive={archive}
+global_var_pbspro_packages={package}
 global_var_pbspro_conf={{job_history_duration: '24:00:00'}}
 {settings}
 
@@ -104,21 +80,12 @@ systemctl is-active pbs
 """
 
 
-def image(client: APIClient) -> str:
-    """Return an image with OpenPBS's dependencies preinstalled, which halves the setup time."""
-    base = ensure(Engine(), "debian-13")
-    own = yaml.safe_load((PLAYBOOKS / "roles/pbspro/vars/main.yml").read_text())["pbspro_build_packages"]
-    recipe = WITH_PACKAGES.format(base=base, packages=" ".join([*PACKAGES, *own]))
-    return built(client, f"elasticluster/test:openpbs_{base.partition(':')[2]}", recipe)
-
-
 def configure(user: Any, engine: DockerClient, settings: str = "") -> None:
-    user.configure(CONFIGURATION.format(archive=ARCHIVE, image=image(engine.api), settings=settings))
+    user.configure(CONFIGURATION.format(package=PACKAGE, image=image(engine.api), settings=settings))
 
 
 @pytest.fixture(scope="module")
 def cluster(new_user: Any, engine: DockerClient) -> Iterator[Any]:
-    """Start a cluster that builds OpenPBS from source."""
     user = new_user("openpbs")
     configure(user, engine)
     user.started = user.run("start", "openpbs", timeout=1800)

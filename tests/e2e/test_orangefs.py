@@ -1,6 +1,7 @@
 """Slurm with OrangeFS, on virtual machines because the OrangeFS client is a kernel module.
 
-Set ``ORANGEFS_PACKAGE`` to a Debian 13 package of the role's default version. The tests run in order.
+Set ``ORANGEFS_PACKAGE`` to the absolute path of a Debian 13 package with the server and the client.
+The tests run in order.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ pytestmark = [
     pytest.mark.full,
     pytest.mark.ordered,
     pytest.mark.skipif(
-        not PACKAGE, reason="Debian has no package of OrangeFS: ORANGEFS_PACKAGE has to name a file"
+        not PACKAGE, reason="Debian has no OrangeFS package: set ORANGEFS_PACKAGE to the path of one"
     ),
 ]
 

@@ -105,7 +105,8 @@ READ_EVERY_TEST = {*READ_EVERY_DOCUMENT, "unit"}
 # The environment variables that enable a group's tests or replace their inputs.
 _APACHE = ("ELASTICLUSTER_TEST_HADOOP", "ELASTICLUSTER_TEST_SPARK")
 INPUTS = {
-    **dict.fromkeys(("hadoop", "lifecycle", "ssh"), _APACHE),
+    **dict.fromkeys(("hadoop", "ssh"), _APACHE),
+    "lifecycle": (*_APACHE, "ELASTICLUSTER_TEST_OPENPBS"),
     "openpbs": ("ELASTICLUSTER_TEST_OPENPBS",),
     SLURM_VERSIONS: ("ELASTICLUSTER_TEST_SLURM", "ELASTICLUSTER_TEST_SLURM_IMAGE"),
     "vm": ("ORANGEFS_PACKAGE",),

@@ -84,7 +84,8 @@ def test_no_teacher_is_added_if_one_is_named_or_no_hub_has_guests(world, options
 
 @pytest.mark.parametrize("system", sorted({*read_bundled().template_names()} - {"classroom"}))
 def test_every_system_pauses_when_idle(world, system):
-    output, settings = init(world, f"--system {system}")
+    software = "--set global_var_pbspro_preinstalled=yes" if system == "openpbs" else ""
+    output, settings = init(world, f"--system {system} {software}")
     assert settings["pause_when_idle"] == "auto"
     assert "config set lab pause_when_idle=never\n" in output
 

@@ -423,6 +423,7 @@ def test_oldest_jobs_are_dropped_at_the_size_limit(world, monkeypatch):
 
 def test_batch_system_without_usage_script_is_reported(world):
     world.config["setup/test"] |= {"frontend_groups": "pbspro_master", "compute_groups": "pbspro_worker"}
+    world.config["setup/test"]["global_var_pbspro_preinstalled"] = "yes"
     cluster = world.creator().create_cluster("a")
     cluster.start()
     Handle.of(cluster).adopt(replace(cluster.record, home_server="frontend001"))

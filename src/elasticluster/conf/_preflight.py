@@ -9,8 +9,10 @@ from __future__ import annotations
 import contextlib
 import shutil
 from collections.abc import Iterator
+from itertools import chain
 
 from elasticluster.config.configuration import Configuration
+from elasticluster.config.default import read_bundled
 from elasticluster.config.problems import Problem, build_error, sort_problems
 from elasticluster.config.tables import LIMIT_KEYS
 from elasticluster.config.template import Template
@@ -29,6 +31,7 @@ from elasticluster.providers.registry import (
     make_setup_provider,
     setup_class,
 )
+from elasticluster.setup.systems import catalog
 from elasticluster.state.keys import check_login
 
 
@@ -39,11 +42,32 @@ def find_problems(configuration: Configuration, name: str | None = None) -> list
     for template_name in configuration.template_names() if name is None else [name]:
         with contextlib.suppress(ConfigurationError):  # already in `errors`
             template = configuration.template(template_name)
+            if name is None and _awaits_software(configuration, template):
+                continue
             start_errors = find_start_problems(configuration, template, template.to_record())
             errors += [problem for problem in start_errors if problem.message not in warnings]
             errors += _check_identity_keys(configuration, template)
             errors += _check_frontend_settings(configuration, template)
     return sort_problems(errors)
+
+
+def _awaits_software(configuration: Configuration, template: Template) -> bool:
+    """Return whether this is an unedited bundled template for software that the user must supply.
+
+    Every default configuration has one, so it is an error only for a user who selects it.
+    """
+    groups = chain.from_iterable(template.setup.args.get("groups", {}).values())
+    if not any(system.user_supplied for system in catalog().find_systems(groups)):
+        return False
+    bundled = read_bundled()
+    if template.name not in bundled.template_names():
+        return False
+    original, section = bundled.template(template.name), f"setup/{template.setup.section}"
+    is_same = (template.cloud.section, template.setup.section) == (
+        original.cloud.section,
+        original.setup.section,
+    )
+    return is_same and configuration.section(section) == bundled.section(section)
 
 
 def check_record(configuration: Configuration, cluster: ClusterRecord, *, configure: bool = True) -> None:

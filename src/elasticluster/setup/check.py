@@ -20,6 +20,7 @@ from elasticluster.setup.inventory import group_members
 from elasticluster.setup.open_ports import find_port_problems
 from elasticluster.setup.schema import SetupSchema, folder_problem, program_problem, run_check
 from elasticluster.setup.settings import MODES, Settings
+from elasticluster.setup.supplied import find_missing_software
 from elasticluster.setup.systems import ROLES, SOFTWARE_ROLES, System
 from elasticluster.setup.variables import convert_variables
 
@@ -39,6 +40,7 @@ def _collect_problems(
     results = [*_check_playbooks(settings), *_check_groups(settings, cluster), *_check_variables(settings)]
     results += check_home_server(settings, cluster, cloud_shares_home=cloud_shares_home)
     results += check_mount_points(settings, cluster, cloud_shares_home=cloud_shares_home)
+    results += find_missing_software(settings, cluster)
     results += find_account_problems(settings, cluster)
     results += find_port_problems(settings, cluster)
     results += VariableEffects(settings).find_layout_problems(

@@ -14,7 +14,6 @@ OLD: Mapping[str, str] = {
 """Legacy variable name -> current name. Both are set, because custom playbooks may use the legacy name."""
 
 VALUE_REPLACEMENTS: Mapping[str, Mapping[str, str]] = {
-    "pbspro_version": {"18.1.3": "23.06.06"},
     "slurm_selecttype": {"select/cons_res": "select/cons_tres"},
 }
 """Replacements for obsolete values, by variable name."""
@@ -24,6 +23,8 @@ _ONLY_HOME = "only `/home` is shared; configure it with `common_home_server` and
 _NO_FIREWALL = "nodes filter only unauthenticated ports; `common_trusted_networks` admits other hosts"
 _CLOCK = "the image handles time synchronization"
 _DATABASE = "only the Slurm user can access the accounting database, and it needs no password"
+_ORANGEFS = "OrangeFS comes from `orangefs_packages` or the image; a running cluster keeps its installation"
+_PBSPRO = "OpenPBS comes from `pbspro_packages` or the image; a running cluster keeps its installation"
 
 _APACHE = "Hadoop and Spark come from Apache releases; select one with `hadoop_version` or `hadoop_archive`"
 CHANGED: Mapping[str, str] = {
@@ -51,6 +52,12 @@ CHANGED: Mapping[str, str] = {
     "nfs_clients": _ONLY_HOME,
     "ntp_peers": _CLOCK,
     "ntp_server": _CLOCK,
+    "orangefs_archive": _ORANGEFS,
+    "orangefs_checksum": _ORANGEFS,
+    "orangefs_version": _ORANGEFS,
+    "pbspro_archive": _PBSPRO,
+    "pbspro_checksum": _PBSPRO,
+    "pbspro_version": _PBSPRO,
     "slurm_conf_file": "`slurm.conf` stays in its default location; workers fetch it from the controller",
     "slurm_fastschedule": "Slurm removed `FastSchedule` and always uses the configured node resources",
     "slurm_version": "set `slurm_packages` to install another version",

@@ -8,6 +8,7 @@ from itertools import starmap
 
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.setup.settings import Settings
+from elasticluster.setup.supplied import is_supplied
 from elasticluster.setup.systems import ROLES, System
 
 _SOFTWARE = "software"  # in this class, ROLE_packages adds packages instead of replacing them
@@ -44,7 +45,7 @@ def find_image_problems(settings: Settings, kind: str, image: Mapping[str, str])
     return [
         problem
         for system in settings.catalog.find_systems(groups)
-        if system.kind == _SOFTWARE or not settings.kind_vars.get(kind, {}).get(system.packages_variable)
+        if system.kind == _SOFTWARE or not is_supplied(settings, system, kind)
         for problem in _check_system(system, groups, image)
     ]
 

@@ -98,6 +98,7 @@ class System:
         notes: informational notes by group name.
         memory_mb: minimum memory per node; 0 for no minimum.
         checked_release: version whose checksum the role bundles, if upstream publishes no checksums.
+        user_supplied: name of the software if the user must provide it, as packages or in the image.
         pages: web interfaces by name. Each has a ``port``, a ``path``, the ``group`` that serves it,
             a ``loopback`` flag (listens on localhost only) and the name of its ``token`` secret.
         releases: minimum release or release range (``12-13``) with packages, by os-release(5) ``ID``;
@@ -124,6 +125,7 @@ class System:
     notes: Mapping[str, str] = field(default_factory=dict)
     memory_mb: int = 0
     checked_release: str = ""
+    user_supplied: str = ""
     pages: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     releases: Mapping[str, str] = field(default_factory=dict)
     unsupported: tuple[Exclusion, ...] = ()
@@ -163,6 +165,11 @@ class System:
     def packages_variable(self) -> str:
         """Name of the variable that overrides the role's packages."""
         return f"{self.name}_packages"
+
+    @property
+    def preinstalled_variable(self) -> str:
+        """Name of the variable that declares that the image has the `user_supplied` software."""
+        return f"{self.name}_preinstalled"
 
     def variable_problem(self, name: str, value: Json) -> str:
         """Return an error message if a role variable has an invalid value."""
@@ -413,6 +420,7 @@ def _build_schema() -> Any:
             Optional("notes", default={}): {str: str},
             Optional("memory_mb", default=0): int,
             Optional("checked_release", default=""): str,
+            Optional("user_supplied", default=""): str,
             Optional("pages", default={}): {
                 str: {
                     Required("port"): int,
@@ -506,6 +514,7 @@ def _build_system(folder: Path, data: Mapping[str, Any]) -> System:
         notes=data["notes"],
         memory_mb=data["memory_mb"],
         checked_release=data["checked_release"],
+        user_supplied=data["user_supplied"],
         pages=data["pages"],
         releases=data["releases"],
         unsupported=tuple(Exclusion(**entry) for entry in data["unsupported"]),

@@ -38,6 +38,12 @@ def test_ansible_task_conditions_evaluate_to_booleans(tmp_path: Path) -> None:
     known |= {"common_archive": ARCHIVE, "item": {"key": "10.0.0.2", "value": "compute001"}}
     known |= {"common_clock_spread": 0, "common_logins": ["debian"], "common_mounts_home": True}
     known |= {"common_date": {"stdout": "0", "finished_at": 0}, "common_controllers": ["frontend001"]}
+    known |= {
+        "common_supplied_release": "",
+        "common_supplied_sources": {},
+        "common_supplied_wants_copy": False,
+    }
+    known |= {"common_source": "frontend001", "common_absent": "", "common_install": ["munge"]}
     known |= {"common_conda_spec": {"dependencies": ["numpy"]}}
     steps = [
         {

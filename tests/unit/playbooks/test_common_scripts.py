@@ -19,19 +19,6 @@ def test_failed_build_shows_the_compiler_error(tmp_path):
     assert "acl.c:125" in result.stderr
 
 
-def test_openpbs_build_is_patched_for_recent_compiler_and_python_versions(tmp_path):
-    header = tmp_path / "src/include/pbs_python_private.h"
-    source = tmp_path / "src/lib/Libpython/common_python_utils.c"
-    for path, text in ((header, "#include <Python.h>\n"), (source, "int emsg_len = 0;\nint msg_len = 0;\n")):
-        path.parent.mkdir(parents=True)
-        path.write_text(text)
-    install(tmp_path, "autogen.sh", "")
-    install(tmp_path, "configure", 'echo "$@"; exit 1')
-    assert "-std=gnu17" in on(tmp_path, "sh", "-e", ROLES / "pbspro/files/build-openpbs.sh").stdout
-    assert header.read_text().startswith("#define PY_SSIZE_T_CLEAN\n")
-    assert source.read_text().count("Py_ssize_t") == 2
-
-
 @pytest.mark.parametrize(("directory", "needed"), [("sys/java/jre", False), ("sys/os", True)])
 def test_matlab_without_bundled_java_is_detected(tmp_path, directory, needed):
     for name in (directory, "toolbox/parallel/bin"):

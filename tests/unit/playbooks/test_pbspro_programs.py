@@ -181,7 +181,6 @@ def test_worker_is_verified_with_a_test_job(
 @pytest.mark.parametrize(
     ("name", "value", "problem"),
     [
-        ("pbspro_version", "newest", "'newest'"),
         ("pbspro_conf", "{flatuid: false}", "flatuid"),
         ("pbspro_conf", "{node_fail_requeue: 60}", ""),
     ],

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -55,20 +56,12 @@ def test_hadoop_replication_above_the_datanode_count_is_rejected() -> None:
     assert system.cluster_problem({}, {"hadoop_replication": 3}) == ""
 
 
-@pytest.mark.parametrize(
-    ("group", "role", "known"),
-    [
-        ("pbspro_master", "pbspro", "23.06.06"),
-        ("pvfs2_meta", "orangefs", "2.10.0"),
-        ("pvfs2_meta", "orangefs", "2.10.1"),
-    ],
-)
-def test_unknown_version_without_a_checksum_is_rejected(group: str, role: str, known: str) -> None:
-    system = catalog().groups[group]
-    other = {f"{role}_version": "2.9.8"}
+def test_unknown_version_without_a_checksum_is_rejected() -> None:
+    system = replace(catalog().groups["nfs_server"], name="toy", checked_release="1.0")
+    other = {"toy_version": "2.9.8"}
     assert system.cluster_problem({}, {}) == ""
-    assert system.cluster_problem({}, {f"{role}_version": known}) == ""
-    assert system.cluster_problem({}, other | {f"{role}_checksum": f"sha256:{'0' * 64}"}) == ""
+    assert system.cluster_problem({}, {"toy_version": "1.0"}) == ""
+    assert system.cluster_problem({}, other | {"toy_checksum": f"sha256:{'0' * 64}"}) == ""
     error = system.cluster_problem({}, other)
-    assert f"{role}_version=2.9.8" in error
-    assert f"{role}_checksum" in error
+    assert "toy_version=2.9.8" in error
+    assert "toy_checksum" in error

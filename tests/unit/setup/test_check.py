@@ -227,9 +227,13 @@ ORANGEFS = {
 }
 
 
+def with_orangefs(**groups: Any) -> Settings:
+    return with_variables(with_groups(**groups), orangefs_packages="orangefs")
+
+
 def test_orangefs_can_be_combined_with_slurm(cluster: ClusterRecord) -> None:
-    check_setup(with_groups(**ORANGEFS), cluster)
-    check_setup(with_groups(frontend=["slurm_master", "pvfs2"], compute=["slurm_worker"]), cluster)
+    check_setup(with_orangefs(**ORANGEFS), cluster)
+    check_setup(with_orangefs(frontend=["slurm_master", "pvfs2"], compute=["slurm_worker"]), cluster)
 
 
 @pytest.mark.parametrize("missing", ["pvfs2_meta", "pvfs2_data"])
@@ -237,7 +241,7 @@ def test_orangefs_requires_both_metadata_and_data_servers(
     cluster: ClusterRecord, missing: str, snapshot: Snapshot
 ) -> None:
     groups = {kind: [name for name in names if name != missing] for kind, names in ORANGEFS.items()}
-    assert problem(with_groups(**groups), cluster) == snapshot("[setup/slurm]", missing)
+    assert problem(with_orangefs(**groups), cluster) == snapshot("[setup/slurm]", missing)
 
 
 def test_adding_an_orangefs_server_after_setup_is_rejected(
@@ -245,8 +249,8 @@ def test_adding_an_orangefs_server_after_setup_is_rejected(
 ) -> None:
     ready = [replace(node, state=NodeState.READY) for node in cluster.nodes]
     grown = cluster.with_nodes(*ready[:2], replace(ready[2], state=NodeState.PLANNED))
-    assert problem(with_groups(**ORANGEFS), grown) == snapshot("[setup/slurm]", "compute002")
-    check_setup(with_groups(frontend=["slurm_master", "pvfs2"], compute=["pvfs2_client"]), grown)
+    assert problem(with_orangefs(**ORANGEFS), grown) == snapshot("[setup/slurm]", "compute002")
+    check_setup(with_orangefs(frontend=["slurm_master", "pvfs2"], compute=["pvfs2_client"]), grown)
 
 
 GLUSTERFS = {"frontend": ["slurm_master", "gluster_client"], "compute": ["slurm_worker", "gluster_data"]}

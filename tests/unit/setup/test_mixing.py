@@ -34,7 +34,15 @@ def mixed(job: SetupJob, groups: Mapping[str, tuple[str, ...]]) -> tuple[Setting
     kinds = {kind: names for kind, names in groups.items() if names}
     nodes = [node(f"{kind}00{n}") for kind in kinds for n in (1, 2) if n == 1 or kind.startswith("more")]
     cluster = replace(job.cluster, kinds=tuple(kinds), nodes=tuple(nodes))
-    return Settings(groups=kinds), replace(job, cluster=cluster, node_vars={})
+    variables = {
+        kind: {
+            system.preinstalled_variable: True
+            for system in catalog().find_systems(names)
+            if system.user_supplied
+        }
+        for kind, names in kinds.items()
+    }
+    return Settings(groups=kinds, kind_vars=variables), replace(job, cluster=cluster, node_vars={})
 
 
 def facts(settings: Settings, job: SetupJob) -> dict[str, Any]:

@@ -1,7 +1,5 @@
 'test_invalid_settings_are_rejected[pbspro_conf-{flatuid: false}-flatuid]':
 - 'flatuid cannot be changed here: it is required for submitting jobs from nodes other than the master'
-test_invalid_settings_are_rejected[pbspro_version-newest-'newest']:
-- expected a version such as 23.06.06, not 'newest'
 test_status_describes_workers_and_queues:
 - not responding to the server
 test_status_reports_stopped_scheduler_with_no_workers:

@@ -63,6 +63,7 @@ common_decompressor: >-
   {{ {"xz": common_software.xz, "txz": common_software.xz, "bz2": "bzip2", "tbz2": "bzip2", "zst": "zstd"}
      .get(common_archive.urls[0] | urlsplit("path") | split(".") | last, "") }}
 common_archive_port: 8099
+common_supplied_archive: "{{ common_files_folder }}/archives/{{ common_supplied.name }}-copy.tar.gz"
 common_lacks_release: "{{ common_release in common_missing.stdout }}"
 # Only a node that serves the archive reads the other nodes' results.
 common_missing_nodes: >-

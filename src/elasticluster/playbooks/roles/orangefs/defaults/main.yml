@@ -1,5 +1,3 @@
 ---
-orangefs_version: ""
-orangefs_archive: ""
-orangefs_checksum: ""
 orangefs_packages: []
+orangefs_preinstalled: false

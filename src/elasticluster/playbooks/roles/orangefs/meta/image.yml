@@ -1,4 +1,4 @@
 ---
-variables: [orangefs_archive, orangefs_checksum, orangefs_packages, orangefs_version]
-files: [files/build-orangefs.sh]
+variables: [orangefs_packages]
+files: []
 cache: true

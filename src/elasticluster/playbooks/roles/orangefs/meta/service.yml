@@ -14,6 +14,7 @@ groups:
 answers: pvfs2_meta
 group_sets:
   pvfs2: [pvfs2_meta, pvfs2_data, pvfs2_client]
+user_supplied: OrangeFS
 unsupported:
   - {releases: {rhel: 8}, group: pvfs2_client, reason: "its kernel has no orangefs module, unlike Debian's"}
 unauthenticated_ports:

@@ -1,3 +1,2 @@
 ---
-orangefs_archive: &source {unless: [orangefs_packages]}
-orangefs_checksum: *source
+orangefs_preinstalled: {unless: [orangefs_packages]}

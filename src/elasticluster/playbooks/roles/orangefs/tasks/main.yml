@@ -2,6 +2,13 @@
 - name: Install OrangeFS
   ansible.builtin.import_tasks: install.yml
 
+- name: Check that OrangeFS is installed
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: supplied-check
+  vars:
+    common_supplied: "{{ orangefs_supplied }}"
+
 - name: Set up OrangeFS servers
   ansible.builtin.include_tasks: server.yml
   when: orangefs_is_server

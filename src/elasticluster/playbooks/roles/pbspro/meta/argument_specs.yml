@@ -11,24 +11,13 @@ argument_specs:
         elements: str
         default: []
         description:
-          - OpenPBS or PBS Professional packages to use instead of building from source, per node kind. They must
-            install into C(/opt/pbs). Each is a package name, an C(http) URL or an absolute local path. Files and URLs
-            are installed in the order listed.
-      pbspro_version:
-        type: str
-        default: 23.06.06
-        description: OpenPBS version. Built from upstream source on the master, once per cluster.
-      pbspro_archive:
-        type: str
-        default: ""
-        description:
-          - Source archive to use instead of the upstream download, as an C(http) URL or an absolute local path.
-      pbspro_checksum:
-        type: str
-        default: ""
-        description:
-          - Checksum of the archive, as C(sha256:…) or C(sha512:…). Required for versions other than 23.06.06.
-          - By default the checksum of release 23.06.06.
+          - OpenPBS or PBS Professional packages, per node kind. They must install into C(/opt/pbs). Each is a package
+            name, an C(http) URL or an absolute local path. Files and URLs are installed in the order listed.
+          - Required unless C(pbspro_preinstalled) is set.
+      pbspro_preinstalled:
+        type: bool
+        default: false
+        description: Whether the node's image already has OpenPBS in C(/opt/pbs).
       pbspro_conf:
         type: dict
         default: {}

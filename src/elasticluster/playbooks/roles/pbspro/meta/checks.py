@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 _FIXED_SETTINGS = {
@@ -14,7 +13,5 @@ _FIXED_SETTINGS = {
 
 def variable_problem(name: str, value: Any) -> str:
     """Validate one role variable; return an error message or an empty string."""
-    if name == "pbspro_version" and not re.fullmatch(r"[0-9]+(\.[0-9]+)+", str(value)):
-        return f"expected a version such as 23.06.06, not '{value}'"
     forbidden = [key for key in _FIXED_SETTINGS if name == "pbspro_conf" and key in value]
     return f"{forbidden[0]} cannot be changed here: {_FIXED_SETTINGS[forbidden[0]]}" if forbidden else ""

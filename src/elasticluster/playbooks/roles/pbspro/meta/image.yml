@@ -1,4 +1,4 @@
 ---
-variables: [pbspro_archive, pbspro_checksum, pbspro_packages, pbspro_version]
-files: [files/build-openpbs.sh]
+variables: [pbspro_packages]
+files: []
 cache: true

@@ -17,8 +17,7 @@ groups:
   pbspro_client: {}
 answers: pbspro_master
 secrets: [munge_key]
-releases: {debian: 12, ubuntu: '22.04'}
-checked_release: 23.06.06
+user_supplied: OpenPBS
 unauthenticated_ports:
   - 8099 # archive server
 footprint:

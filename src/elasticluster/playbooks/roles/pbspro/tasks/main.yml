@@ -2,6 +2,18 @@
 - name: Install OpenPBS
   ansible.builtin.import_tasks: install.yml
 
+- name: Check that OpenPBS is installed
+  ansible.builtin.include_role:
+    name: common
+    tasks_from: supplied-check
+  vars:
+    common_supplied: "{{ pbspro_supplied }}"
+
+- name: Link PBS commands into /usr/local/bin
+  ansible.builtin.shell: ln -sf /opt/pbs/bin/q* /opt/pbs/bin/pbs* /opt/pbs/bin/tracejob /usr/local/bin/
+  args:
+    creates: /usr/local/bin/qsub
+
 - name: Set up reverse DNS for cluster nodes
   ansible.builtin.include_role:
     name: common

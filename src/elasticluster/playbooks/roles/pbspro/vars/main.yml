@@ -17,33 +17,16 @@ pbspro_job_ids: # the input of the role elasticluster_job_ids
   query: ls -r {{ pbspro_home }}/server_priv/accounting/* | xargs tac | grep -a -m 1 -o ';Q;[0-9]*'
   maximum: "{{ pbspro_conf.max_job_sequence_id | default(9999999) }}"
 
-# Upstream source archive and checksum.
-pbspro_url: https://github.com/openpbs/openpbs/archive/refs/tags/v{{ pbspro_version }}.tar.gz
-pbspro_checksums:
-  23.06.06: sha256:689df6caa101422237118d81f9cfb0e6cad432209c77a6b3b8021cf984a91a90
+pbspro_supplied: # the input of common's supplied.yml
+  name: pbs
+  packages: "{{ pbspro_packages }}"
+  programs: "{{ ['qstat'] + (['pbs_server'] if pbspro_is_master else []) + (['pbs_mom'] if pbspro_is_worker else []) }}"
+  path: /opt/pbs/bin:/opt/pbs/sbin
+  nodes: "{{ elasticluster.groups.pbspro_master + elasticluster.groups.pbspro_worker + elasticluster.groups.pbspro_client }}"
 
 # Runtime dependencies. OpenPBS loads libmunge by a name that only the development package provides, and locates
 # PostgreSQL with pg_config from libpq-dev.
 pbspro_needs:
   debian: "{{ ['munge', 'libmunge-dev', 'procps'] + (['postgresql', 'libpq-dev', 'libical-dev'] if pbspro_is_master else []) }}"
   redhat: "{{ ['munge', 'munge-devel', 'procps-ng'] + (['postgresql-server', 'postgresql-contrib', 'libpq-devel'] if pbspro_is_master else []) }}"
-pbspro_libraries: [libedit2, libexpat1, libhwloc15] # needed by the source build
-pbspro_build_packages:
-  - autoconf
-  - automake
-  - g++
-  - libedit-dev
-  - libexpat1-dev
-  - libhwloc-dev
-  - libical-dev
-  - libncurses-dev
-  - libpq-dev
-  - libssl-dev
-  - libtool
-  - libxt-dev
-  - make
-  - pkgconf
-  - python3-dev
-  - swig
-  - tk-dev
-  - zlib1g-dev
+pbspro_libraries: [libedit2, libexpat1, libhwloc15] # for a copied release, which declares no dependencies
