@@ -155,6 +155,8 @@ def test_job_process_of_a_custom_scheduler_prevents_an_idle_pause(world, monkeyp
 )
 def test_bundled_schedulers_hold_their_jobs_and_stop_before_power_off(world, prefix, role, unit):
     world.config["setup/test"].update(frontend_groups=f"{prefix}_master", compute_groups=f"{prefix}_worker")
+    if role == "pbspro":
+        world.config["setup/test"]["global_var_pbspro_preinstalled"] = "yes"
     on_frontend, on_worker = (node.list_stopped_units() for node in start(world))
     assert on_frontend == [f"elasticluster-holds-{role}.service", unit]
     assert on_worker == ([] if prefix in ("condor", "pbspro") else on_frontend)  # where it runs the jobs
