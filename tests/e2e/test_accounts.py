@@ -187,6 +187,27 @@ def test_guests_are_created_in_bulk_and_locked_like_other_users(node):
     assert "has the account carol" in node.call(guests={"current": {"carol": 20004}, "former": {}})["msg"]
 
 
+def test_team_of_a_new_class_gets_an_empty_directory_and_the_advice_opens_the_previous_one(node):
+    def set_up(name, groups):
+        request = DEFAULTS | {"groups": groups, "class": name, "is_setup": True, "is_enabled": True}
+        request["guests"] = [{"user": "guest01", "login": "guest01"}]
+        argv = build_script_argv(PLAYBOOKS / "roles/common/files/guests.py", ["assign", "first"])
+        output = node.run(shlex.join(argv), json.dumps(request))
+        guests = json.loads(node.run("cat /home/.elasticluster/accounts.json"))["guests"]
+        node.apply(guests=guests, groups=groups)
+        node.run_owners("reserve")
+        return output
+
+    set_up("spring", {"team1": {"gid": 3000, "members": ["guest01"]}})
+    node.run("su guest01 -c 'echo plan >/home/team1/plan'")
+    groups = {"team1": {"gid": 3000, "members": ["guest01-2"]}}
+    assert "former-team1: {gid: 55000" in set_up("fall", groups)
+    script = "su guest01-2 -c 'touch /home/team1/new; ls /home/team1; cat /home/former-team1/plan'"
+    assert node.run(script, check=False) == "new"
+    set_up("fall", groups | {"former-team1": {"gid": 55000, "members": ["guest01-2"]}})
+    assert node.run(script) == "new\nplan"
+
+
 def test_only_managed_memberships_and_sudo_rights_are_revoked(node):
     node.run("groupadd -g 4000 site; useradd -u 1500 -G site carol")
     users = {**USERS, "carol": 1500, "J.DOE": 2003}

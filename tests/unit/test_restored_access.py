@@ -145,8 +145,12 @@ def write_essays(site):
 
 @pytest.mark.parametrize(
     "jane",
-    [("", "Jane Doe", "jane@b.example", "12345"), ("jsmith", "Jane Doe", "jane@b.example", "")],
-    ids=["same ID", "same user name"],
+    [
+        ("", "Jane Doe", "jane@b.example", "12345"),
+        ("jsmith", "Jane Doe", "jane@b.example", ""),
+        ("jsmith", "Jane Doe", "", ""),
+    ],
+    ids=["same ID", "same user name", "same user name and no address"],
 )
 def test_stranger_with_a_reused_identifier_does_not_get_the_files(site, jane):
     site.start("first", {"John": JOHN})

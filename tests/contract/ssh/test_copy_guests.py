@@ -113,7 +113,9 @@ def test_collecting_again_keeps_the_marks_and_the_version_that_was_on_time(cours
     Path("home/alan/week1/task").write_text("delayed")
     course.enroll("ada", "alan", "emmy")
     course.hand_out("week1")
-    assert course.collect("week1").numbered == {"alan": ("week1/task.1",)}
+    result = course.collect("week1")
+    assert Path("work/ada/week1/task").read_text() == "marked"
+    assert result.numbered == {"alan": ("week1/task.1",)}
     assert "Saved as week1/task.1, because your copy differs (1 of 3): alan" in course.read(Warned)
     files = {name: Path("work", name).read_text() for name in list_files("work") if "task" in name}
     assert files == {
