@@ -18,7 +18,7 @@ from elasticluster.playbooks.roles.common.files.locked_jobs import Job, describe
 from elasticluster.playbooks.roles.common.files.owners import join
 
 DEFINITION = Path("/etc/matlab/mjs_def.sh")  # sources the mjs_def.sh in ROOT/toolbox/parallel/bin
-AS_MATLAB = ("runuser", "--user=matlab", "--")
+AS_MATLAB = ("/usr/sbin/runuser", "--user=matlab", "--")
 TIMEOUT = 300  # seconds
 # The newest jobs come first, so that none starts in the place of one that is cancelled.
 PROGRAM = """
