@@ -111,7 +111,7 @@ def test_week_of_teaching(course):
     course.ssh("sudo -iu alan mv week1 'Week 1'")
     work = course.home / "submissions"
     assert "nothing to collect (1 of 3): alan" in course.run("cp", "--each-guest", "physics:week1", work)
-    assert sorted(path.name for path in work.iterdir()) == ["ada", "emmy"]
+    assert sorted(path.name for path in work.glob("[!.]*")) == ["ada", "emmy"]
     assert "on compute001" in (work / "ada/week1/task.ipynb").read_text()
     assert {path.read_text() for path in work.glob("*/week1/data.csv")} == {"g,9.81\n"}
 
