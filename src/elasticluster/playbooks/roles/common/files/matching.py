@@ -18,7 +18,7 @@ Entry = Dict[str, Any]  # noqa: UP006
 
 IDENTIFIERS = ("login", "email", "id")
 SKIPPED = "skipped"  # the only key of a row that creates no account; it has the digests of the row's details
-ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for Windows-1252
+ENCODINGS = ("cp1250", "cp1254", "cp1257", "iso8859-2")  # that can pass for cp1252
 SIMILARITY = 0.8  # "Jon" resembles "John", but "Jane" does not
 NUMBERED_RE = re.compile(r"(?i)(guest|student|user|participant|train(ee|ing)?|seat|team|group)[ _-]?\d{1,4}")
 SERIES_RE = re.compile(r"(\D+)(\d{1,3})")
