@@ -187,6 +187,27 @@ def test_logout_after_a_restart_of_the_browser_ends_the_earlier_session(course):
     assert "/hub/login" in student.request("GET", "/user/ada/lab").url
 
 
+@pytest.mark.parametrize("restarts_browser", [False, True])
+def test_cookies_that_were_copied_before_a_logout_stay_invalid_after_the_next_login(course, restarts_browser):
+    student = start_on_frontend(course, "ada")
+    copy = Student(student.url, "ada", str(course.certificate))
+    cookies, copy.kernel = student.session.cookies.copy(), student.kernel
+
+    def list_statuses():
+        copy.session.cookies = cookies.copy()
+        paths = ("/hub/home", "/user/ada/api/kernels")
+        return [copy.request("GET", path, allow_redirects=False).status_code for path in paths]
+
+    assert list_statuses() == [200, 200]
+    if restarts_browser:
+        student.session.cookies.clear_session_cookies()
+    with expect_closed_sockets(copy):
+        student.request("GET", "/hub/logout")
+    assert list_statuses() == [302, 403]
+    assert student.log_in(read_password(course, "ada")) == 302
+    assert list_statuses() == [302, 403]
+
+
 def test_password_change_cuts_off_other_browsers_and_survives_a_double_click_and_a_reload(course, window):
     other = start_on_frontend(course, "ada")
     other.run("answer = 42")

@@ -199,7 +199,7 @@ def assert_kernel_is_private(course, student):
     assert b"Permission denied" in run(["ls", f"{directory}/."], user="student1").output
 
 
-def test_students_password_and_sessions_last_until_the_provider_has_worked_for_them(course):
+def test_students_password_sessions_and_tokens_last_until_the_provider_has_worked_for_them(course):
     def log_in(name):
         user, password = Student(course.url, name, course.certificate), course.read_password(name)
         assert user.log_in(password) == 302
@@ -232,8 +232,15 @@ def test_students_password_and_sessions_last_until_the_provider_has_worked_for_t
     assert list_access(*student) == [True] * 3
     assert Student(course.url, "ada", course.certificate).log_in(student[2]) == 302
 
-    course.get_student("ada")
-    assert list_access(*student)[1:] == [False] * 2
+    student[0].request("POST", "/hub/api/users/ada/server").raise_for_status()
+    student[0].start_kernel()
+    student[0].run("answer = 42")
+    ada = course.get_student("ada")
+    assert list_access(*student) == [False] * 3
+    ada.start_server()
+    ada.kernel = student[0].kernel
+    assert ada.run("print(answer)") == "42"
+    stop(ada)
     assert Student(course.url, "ada", course.certificate).log_in(student[2]) == 403
     assert list_access(*teacher) == [True] * 3
     assert "could not sign in" not in course.run("status", "physics")

@@ -20,7 +20,7 @@ def read_logins(handout):
     return {row["user"]: row for row in csv.DictReader(handout.removeprefix("\ufeff").splitlines())}
 
 
-def test_class_keeps_its_accounts_passwords_sessions_and_files(new_user, engine, tmp_path):
+def test_class_keeps_its_accounts_passwords_and_files(new_user, engine, tmp_path):
     if not extract_package(PREVIOUS, tmp_path):
         pytest.skip("the checkout has no history")
     teacher, port = new_user("upgrade"), find_free_port()
@@ -58,7 +58,8 @@ def test_class_keeps_its_accounts_passwords_sessions_and_files(new_user, engine,
 
         assert read_logins(teacher.ok("handout", "physics", "--csv")) == logins
         assert list_owners() == {*owners, "/home/class-files 1000 debian"}
-        student.start_kernel()  # with the same cookies
+        assert student.log_in(logins["ada"]["password"]) == 302
+        student.start_kernel()
         assert student.run("!srun cat answer").endswith("42")
         assert Student(student.url, "jg2", str(certificate)).log_in(logins["jg2"]["password"]) == 302
         assert json.loads(teacher.ok("status", "physics", "--json"))["overrides"] == {

@@ -16,7 +16,7 @@ from .credentials import is_correct, read_password
 from .password_page import PasswordHandler
 from .people import find_user_name
 from .roles import update_groups
-from .sessions import end_browser_session, end_revoked_sessions
+from .sessions import begin_session, end_browser_session, end_revoked_sessions
 from .sudoers import is_refused, refuse_sudoer
 from .throttle import Throttle
 
@@ -72,7 +72,8 @@ class PasswordFileAuthenticator(Authenticator):  # type: ignore[misc]
     async def run_post_auth_hook(self, handler: BaseHandler, model: dict[str, Any]) -> dict[str, Any]:
         """Runs once the user has proved who they are, with a password or through a provider."""
         await refuse_sudoer(model["name"])
-        end_browser_session(handler, except_for=model["name"])  # the previous user did not log out
+        end_browser_session(handler)  # the previous user may not have logged out
+        begin_session(handler, handler.user_from_username(model["name"]))
         return model
 
     async def refresh_user(self, user: User, handler: BaseHandler | None = None) -> bool:

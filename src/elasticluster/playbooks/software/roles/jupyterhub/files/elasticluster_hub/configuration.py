@@ -10,7 +10,7 @@ from .authenticator import PasswordFileAuthenticator
 from .profile_spawner import configure_profiles
 from .proxy import PatientProxy
 from .roles import ROLES
-from .sessions import Revocations
+from .sessions import Revocations, require_sessions
 from .spawner import SliceSpawner
 
 
@@ -53,6 +53,7 @@ def configure(config: Any, settings: Settings) -> None:
 
         configure_openid(config, Provider(**settings.oidc))
     config.JupyterHub.template_vars["idle_minutes"] = settings.idle_minutes
+    require_sessions()
     Revocations().start()
 
 

@@ -31,7 +31,7 @@ from .discovery import (
 )
 from .people import load_people
 from .roles import update_groups
-from .sessions import end_other_sessions, end_revoked_sessions
+from .sessions import end_revoked_sessions, end_sessions_and_tokens
 from .sign_ins import EVERYONE, list_switched, record_outcome, record_switch
 
 SECRET = Path("/etc/jupyterhub/oidc-secret")  # also in vars/main.yml
@@ -144,15 +144,15 @@ class OpenIdAuthenticator(PasswordFileAuthenticator, GenericOAuthenticator):  # 
         update_groups(handler, user)
         record_outcome(self.provider._asdict(), name)
         if uses_provider(name) and not lacks_password(name):
-            await self.end_password(handler, user)
+            await self.end_password(user)
         return name
 
-    async def end_password(self, handler: BaseHandler, user: User) -> None:
-        """Make a student's first sign-in end their password, and log out the browsers that have used it."""
+    async def end_password(self, user: User) -> None:
+        """Make a student's first sign-in end their password, and the access that was obtained with it."""
         address = next(address for address, name in load_people().addresses.items() if name == user.name)
         await asyncio.to_thread(record_switch, user.name, self.provider.issuer, address)
         store_password(user.name, await asyncio.to_thread(hash_password, secrets.token_hex()))
-        end_other_sessions(handler, user)
+        end_sessions_and_tokens(user)
 
 
 def configure_openid(config: Any, provider: Provider) -> None:

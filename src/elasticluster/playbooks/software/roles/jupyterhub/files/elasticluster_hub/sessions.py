@@ -12,6 +12,7 @@ from typing import Any
 from jupyterhub import orm  # type: ignore[import-not-found]
 from jupyterhub.app import JupyterHub  # type: ignore[import-not-found]
 from jupyterhub.handlers import BaseHandler  # type: ignore[import-not-found]
+from jupyterhub.handlers.base import SESSION_COOKIE_NAME  # type: ignore[import-not-found]
 from jupyterhub.user import User  # type: ignore[import-not-found]
 from sqlalchemy import event  # type: ignore[import-not-found,unused-ignore]
 from tornado.httpclient import HTTPClientError  # type: ignore[import-not-found]
@@ -22,7 +23,8 @@ from .credentials import list_locked
 
 REVOKED = Path("/etc/jupyterhub/revoked")  # also in passwords.py
 RECHECK_PATH = "api/elasticluster/recheck"  # also in elasticluster_server/sessions.py
-API_CLIENT = "jupyterhub"  # its tokens belong to servers and scripts, and all others to browsers
+API_CLIENT = "jupyterhub"  # its tokens without a session belong to servers and scripts
+SESSION_NOTE = "Login of a browser"
 SWEEP_SECONDS = 5
 
 log = logging.getLogger("JupyterHub")
@@ -34,19 +36,51 @@ def _delete(db: Any, tokens: Iterable[Any]) -> None:
     db.commit()
 
 
-def end_browser_session(handler: BaseHandler, *, except_for: str = "") -> None:
+def begin_session(handler: BaseHandler, user: User) -> None:
+    """Give the browser a new session, and record it as a token that permits nothing and is never revealed."""
+    session, days = handler.set_session_cookie(), handler.cookie_max_age_days
+    # Like the login cookie, it must outlast a restart of the browser, or a logout could not end the session.
+    handler._set_cookie(SESSION_COOKIE_NAME, session, encrypted=False, path="/", expires_days=days)  # noqa: SLF001
+    user.new_api_token(note=SESSION_NOTE, scopes=[], session_id=session, expires_in=days * 86400)
+
+
+def require_sessions() -> None:
+    """Accept a login cookie only during its session. By default, a copy stays valid after a logout."""
+    find_user = BaseHandler.get_current_user_cookie
+
+    def find_user_with_session(handler: BaseHandler) -> User | None:
+        session, user = handler.get_session_cookie(), find_user(handler)
+        if not (session and user):
+            return None
+        record = {"user_id": user.id, "session_id": session, "client_id": API_CLIENT}
+        return user if handler.db.query(orm.APIToken).filter_by(**record).count() else None
+
+    BaseHandler.get_current_user_cookie = find_user_with_session
+
+
+def end_browser_session(handler: BaseHandler) -> None:
     """Delete the tokens of the requesting browser, whoever has logged in with it."""
     if session := handler.get_session_cookie():
-        tokens = handler.db.query(orm.APIToken).filter_by(session_id=session)
-        _delete(handler.db, (token for token in tokens if token.user.name != except_for))
+        for table in (orm.APIToken, orm.OAuthCode):
+            _delete(handler.db, handler.db.query(table).filter_by(session_id=session))
 
 
 def end_other_sessions(handler: BaseHandler, user: User) -> None:
     """Invalidate all of a user's cookies. The caller gives the requesting browser a new one."""
     stored, session = user.orm_user, handler.get_session_cookie()
     stored.cookie_id = uuid.uuid4().hex
-    tokens = [token for token in (*stored.api_tokens, *stored.oauth_codes) if token.client_id != API_CLIENT]
-    _delete(handler.db, (token for token in tokens if token.session_id != session))
+    tokens = (*stored.api_tokens, *stored.oauth_codes)
+    browsers = [token for token in tokens if token.session_id or token.client_id != API_CLIENT]
+    _delete(handler.db, (token for token in browsers if token.session_id != session))
+
+
+def end_sessions_and_tokens(user: User) -> None:
+    """Revoke a user's sessions and tokens, except the token without which their server cannot work."""
+    needed = [
+        orm.APIToken.find(user.db, spawner.api_token) for spawner in user.spawners.values() if spawner.active
+    ]
+    tokens = (*user.orm_user.api_tokens, *user.orm_user.oauth_codes)
+    _delete(user.db, (token for token in tokens if token not in needed))
 
 
 async def end_all_access(user: User) -> None:
