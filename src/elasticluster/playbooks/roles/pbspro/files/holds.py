@@ -71,12 +71,22 @@ def find_lost(jobs: Sequence[Job]) -> list[str]:
     return [job.id for job in jobs if not working.issuperset(job.nodes)]
 
 
+def change_holds(command: str, ids: Sequence[str]) -> None:
+    """Place or release the operator's hold, which is independent of a user's hold.
+
+    The server saves a hold only if it changes the job's state, so a restart would undo the others. Any qalter
+    saves the job, and these jobs are all rerunnable already.
+    """
+    run(command, "-h", "o", *ids, timeout=60)
+    run("qalter", "-r", "y", *ids, timeout=60)
+
+
 SCHEDULER = Scheduler(
     "pbspro",
     "pbs.service",
     list_jobs,
-    lambda ids: run("qhold", "-h", "o", *ids, timeout=60),  # independent of a user's hold
-    lambda ids: run("qrls", "-h", "o", *ids, timeout=60),
+    lambda ids: change_holds("qhold", ids),
+    lambda ids: change_holds("qrls", ids),
     find_alive,
     find_reclaimed,
     find_lost,

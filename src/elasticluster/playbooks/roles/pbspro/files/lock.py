@@ -10,7 +10,7 @@ import re
 import sys
 from collections.abc import Iterator
 
-from elasticluster.playbooks.nodelib import output, run
+from elasticluster.playbooks.nodelib import Result, output, run
 from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Scheduler, stop_jobs
 from elasticluster.playbooks.roles.pbspro.files.jobs import BIN
 
@@ -29,10 +29,17 @@ def list_jobs() -> Iterator[Job]:
             yield Job(job, user, is_running=False)
 
 
+def hold(ids: list[str]) -> Result:
+    """Hold jobs. qalter makes the server save the hold of a job that was held for another reason too."""
+    result = run(f"{BIN}/qhold", "-h", "u", *ids, timeout=60)
+    run(f"{BIN}/qalter", "-W", "comment=The account is locked", *ids, timeout=60)
+    return result
+
+
 if __name__ == "__main__":
     scheduler = Scheduler(
         list_jobs,
-        hold=lambda ids: run(f"{BIN}/qhold", "-h", "u", *ids, timeout=60),
+        hold=hold,
         cancel=lambda ids: run(f"{BIN}/qdel", *ids, timeout=60),
         release="qrls",
     )
