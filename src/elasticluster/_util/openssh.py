@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import re
 import shlex
+import subprocess
 from collections.abc import Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from types import MappingProxyType
 
@@ -70,6 +73,19 @@ def select_key_exchange(target: SshTarget) -> Mapping[str, str]:
     """Return the cheap key exchange for a direct connection to loopback, such as a container's port."""
     is_local = target.host in ("127.0.0.1", "::1") and not (target.proxy_command or target.via)
     return CHEAP_KEY_EXCHANGE if is_local else NOTHING
+
+
+def has_slow_key_exchange(target: SshTarget) -> bool:
+    """Return whether a login prefers ``sntrup761`` in the slow implementation of OpenSSH 9.0 to 9.8."""
+    return not select_key_exchange(target) and bool(re.match(r"OpenSSH_9\.[0-8]\D", _read_version()))
+
+
+@cache
+def _read_version() -> str:
+    try:
+        return subprocess.run(["ssh", "-V"], capture_output=True, text=True, check=False).stderr
+    except OSError:
+        return ""
 
 
 def connection_options(

@@ -17,12 +17,17 @@ def default_workers() -> int:
     return 4 * (os.cpu_count() or 1)
 
 
-def run_all(work: Callable[[T], R], items: Iterable[T], workers: int) -> list[R]:
+def run_all(
+    work: Callable[[T], R], items: Iterable[T], workers: int, on_interrupt: Callable[[], None] | None = None
+) -> list[R]:
     """Call `work` on every item, `workers` at a time, and return the results in the items' order.
 
     Even a single call runs in a worker thread. Ctrl-C interrupts only the main thread, so in-flight calls
     finish and record their results, while queued calls are cancelled. Workers inherit the caller's context
     variables.
+
+    Args:
+        on_interrupt: called before waiting for the in-flight calls, to make them end early.
 
     Raises:
         Exception: the first exception in item order, once all calls have finished.
@@ -36,6 +41,8 @@ def run_all(work: Callable[[T], R], items: Iterable[T], workers: int) -> list[R]
             wait(futures)
         except BaseException:
             pool.shutdown(wait=False, cancel_futures=True)
+            if on_interrupt:
+                on_interrupt()
             raise
         return [future.result() for future in futures]
 

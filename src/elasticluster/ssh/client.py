@@ -6,6 +6,8 @@ import contextlib
 import getopt
 import logging
 import os
+import socket
+import subprocess
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -14,11 +16,13 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from elasticluster._util import openssh
 from elasticluster._util.openssh import build_ssh_argv, build_ssh_options, settings
+from elasticluster._util.proxy import expand_proxy_command
+from elasticluster._util.subprocesses import child
 from elasticluster.exceptions import UsageError
 from elasticluster.model import SshTarget
-from elasticluster.ssh.connection import SshError
+from elasticluster.ssh.errors import UnreachableError
 from elasticluster.ssh.hostkeys import place, read_known_hosts
-from elasticluster.ssh.tunnel import logged_in
+from elasticluster.ssh.runner import Runner
 
 if TYPE_CHECKING:
     import paramiko
@@ -51,7 +55,11 @@ _EXPLICIT_DEFAULTS = {
 Use only options that OpenSSH 8.0 supports: one unknown option invalidates the whole file.
 """
 
-_log = logging.getLogger(__name__)
+_KEY_TYPES = ("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521")
+"""The host key types that Paramiko prefers to RSA. Negotiating one that is not pinned causes a mismatch."""
+
+_log, _paramiko_log = logging.getLogger(__name__), logging.getLogger(f"{__name__}.paramiko")
+_paramiko_log.addFilter(lambda _: _log.isEnabledFor(logging.DEBUG))  # it logs each failure's traceback
 
 
 def ssh_command(
@@ -144,10 +152,10 @@ def paramiko_client(target: SshTarget, known_hosts: str | None = None) -> parami
     """
     import paramiko
 
-    class Client(paramiko.SSHClient):
-        def __init__(self, transport: paramiko.Transport) -> None:
-            super().__init__()
-            self._transport = transport  # bypass `connect`, which tries other keys and ignores gateways
+    class Client(paramiko.SSHClient, paramiko.MissingHostKeyPolicy):
+        def missing_host_key(self, _client: object, _hostname: str, key: paramiko.PKey) -> None:
+            if pinned and f"{key.get_name()} {key.get_base64()}" not in pinned:
+                raise paramiko.SSHException("it presented a host key that is not pinned")
 
         def close(self) -> None:
             super().close()
@@ -155,14 +163,49 @@ def paramiko_client(target: SshTarget, known_hosts: str | None = None) -> parami
 
     if known_hosts is not None:
         target = _add_host_keys(target, read_known_hosts(known_hosts))
-    stack = contextlib.ExitStack()
-    try:
-        client = Client(stack.enter_context(logged_in(target, first_contact=True)))
-    except SshError as exc:
-        _log.info("Cannot log in to node %s: %s", target.name, exc)
-        return None
+    client, stack, pinned = Client(), contextlib.ExitStack(), target.host_keys
     weakref.finalize(client, stack.close)
+    client.set_missing_host_key_policy(client)
+    client.set_log_channel(_paramiko_log.name)
+    try:
+        client.connect(
+            target.host,
+            username=target.user,
+            pkey=_load_key(target, stack),
+            sock=_open_socket(target, stack),
+            allow_agent=not target.key_path,
+            look_for_keys=False,
+            timeout=target.timeout,
+            auth_timeout=target.timeout,
+            disabled_algorithms={"keys": [kind for kind in _KEY_TYPES if pinned and kind not in str(pinned)]},
+        )
+    except (UnreachableError, paramiko.SSHException, EOFError, OSError) as error:
+        _log.info("Cannot log in to node %s: %s", target.name, error)
+        client.close()
+        return None
     return client
+
+
+def _open_socket(target: SshTarget, stack: contextlib.ExitStack) -> socket.socket:
+    if not target.proxy_command:
+        return stack.enter_context(stack.enter_context(Runner()).open_socket(target))
+    near, far = map(stack.enter_context, socket.socketpair())
+    with far:
+        command = ["/bin/sh", "-c", f"exec {expand_proxy_command(target)}"]
+        stack.enter_context(child(command, stdin=far, stdout=far, stderr=subprocess.DEVNULL))
+    return near
+
+
+def _load_key(target: SshTarget, stack: contextlib.ExitStack) -> paramiko.PKey | None:
+    """Load the private key. If the file is encrypted or holds a public key, find the key in the SSH agent."""
+    import paramiko
+
+    with contextlib.suppress(Exception):  # the type depends on the file's format
+        return paramiko.PKey.from_path(target.key_path)
+    files = map(Path, (target.key_path, target.public_key_path, f"{target.key_path}.pub"))
+    public_keys = b" ".join(file.read_bytes() for file in files if file.is_file())
+    agent = stack.enter_context(contextlib.closing(paramiko.Agent()))
+    return next((key for key in agent.get_keys() if key.get_base64().encode() in public_keys), None)
 
 
 def _add_host_keys(target: SshTarget, known: Mapping[str, tuple[str, ...]]) -> SshTarget:

@@ -3,26 +3,39 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
+import socket
 from typing import Any
 
+from elasticluster._util.proxy import expand_proxy_command
 from elasticluster.exceptions import ReadinessError
-from elasticluster.model import Layer, SshTarget
+from elasticluster.model import Failure, Layer, SshTarget
 from elasticluster.naming import printable
+from elasticluster.ssh.aliases import explain_alias
 from elasticluster.ssh.hostkeys import fingerprint
 
 _MAX_REASON = 1000  # characters
 
-_DROPPED_RE = re.compile(r"(kex_exchange_identification|Connection (closed|reset) by )")
-_LOGIN_FAILURES = (  # the first match applies; an empty explanation keeps OpenSSH's own line
-    (r"Host key verification failed", Layer.HOST_KEY, "{address} presented {presented}, but {pins}"),
-    (r"^Load key .*", Layer.LOGIN, ""),
-    (r"Permission denied \(", Layer.LOGIN, "{address} rejected {key} for user {user}"),
-    (r"Stdio forwarding request failed", Layer.REFUSED, "{address} is unreachable from the gateway"),
-    (r"^ssh: Could not resolve hostname.*", Layer.NO_ADDRESS, ""),
-    (r"^ssh: .*Connection refused", Layer.REFUSED, ""),
-    (r"^ssh: connect to host.*", Layer.TIMED_OUT, ""),
-    (r"timed out", Layer.TIMED_OUT, "{address} did not respond in time"),
+_DROPPED_RE = re.compile(
+    r"kex_exchange_identification|Connection (closed|reset) by |.*Connection to .*: Broken pipe"
+)
+_TIMED_OUT = r"^Connection .*timed out"
+_LOGIN_FAILURES = (  # the first match applies; {0} is the pattern's group
+    (r"Host key verification failed", Layer.HOST_KEY, "presented {presented}, but {pins}"),
+    (
+        r"^(?:Load key|no such identity).*: (.*)",
+        Layer.LOGIN,
+        "login failed: cannot load the private {key}: {0}",
+    ),
+    (r"Permission denied \(.*publickey", Layer.LOGIN, "rejected {key} for user {user}: {causes}"),
+    (r"Permission denied \((.*)\)", Layer.LOGIN, "requires {0} authentication for user {user}"),
+    (r"(Too many authentication failures)", Layer.LOGIN, "disconnected while authenticating {user}: {0}"),
+    (r"^Unable to negotiate with .*?\d: (.*)", Layer.REFUSED, "runs an incompatible SSH server: {0}"),
+    (r"Stdio forwarding request failed", Layer.REFUSED, "is unreachable from the gateway"),
+    (r"^ssh: Could not resolve hostname .*: (.*)", Layer.NO_ADDRESS, "cannot be resolved: {0}"),
+    (r"^ssh: .*Connection refused", Layer.REFUSED, "refused the connection"),
+    (_TIMED_OUT, Layer.TIMED_OUT, "did not respond in time"),
+    (r"^ssh: connect to host .*: (.*)", Layer.TIMED_OUT, "is unreachable: {0}"),
+    (r"^(?!kex_|Warning: Perm)(.+)\n+Connection closed by (?!UNKNOWN)", Layer.LOGIN, "ended the login: {0}"),
 )
 
 
@@ -50,9 +63,10 @@ class UnreachableError(RemoteError):
 
     started = False
 
-    def __init__(self, node: str, reason: str, layer: Layer = Layer.REFUSED) -> None:
+    def __init__(self, node: str, reason: str, layer: Layer = Layer.REFUSED, evidence: str = "") -> None:
         super().__init__(node, reason)
         self.layer = layer
+        self.failure = Failure(layer=layer, message=self.reason, evidence=evidence)
 
 
 class ConnectionLostError(RemoteError):
@@ -80,32 +94,59 @@ def was_dropped(messages: str) -> bool:
     return bool(messages) and all(map(_DROPPED_RE.match, messages.splitlines()))
 
 
+def create_error(target: SshTarget, layer: Layer, problem: str, evidence: str = "") -> UnreachableError:
+    """Return an error whose reason begins with the target's gateway, address and port."""
+    host = f"[{target.host}]" if ":" in target.host else target.host
+    through = f"through {target.via.name}: " if target.via else ""
+    return UnreachableError(target.name, f"{through}{host}:{target.port} {problem}", layer, evidence)
+
+
+def explain_connection_failure(target: SshTarget, error: Exception, gateway_log: str) -> UnreachableError:
+    """Translate a failure to open a connection to the SSH port."""
+    layer, reason = Layer.TIMED_OUT, getattr(error, "strerror", None)
+    if isinstance(error, TimeoutError):
+        problem = f"did not respond within {target.timeout:g} s"
+    elif "administratively prohibited" in gateway_log.rpartition("\n")[2]:
+        layer, problem = Layer.GATEWAY, "is blocked by the gateway's sshd (AllowTcpForwarding)"
+    elif target.via:
+        problem = "is unreachable from the gateway"
+    elif isinstance(error, ConnectionRefusedError):
+        layer, problem = Layer.REFUSED, "refused the connection"
+    elif isinstance(error, socket.gaierror | UnicodeError):
+        problem = (
+            f"cannot resolve '{target.host}': {reason or 'invalid host name'}{explain_alias(target.host)}"
+        )
+        return UnreachableError(target.name, problem, Layer.NO_ADDRESS)
+    else:
+        problem = f"is unreachable: {reason}"
+    return create_error(target, layer, problem)
+
+
 def explain_login_failure(target: SshTarget, messages: str) -> UnreachableError:
     """Translate the messages of an ``ssh`` that could not log in, including those of its proxy command."""
-    lines = [line for line in messages.splitlines() if not _DROPPED_RE.match(line)] or messages.splitlines()
-    layer = Layer.PROXY if target.proxy_command else Layer.REFUSED
-    reason = lines[-1] if lines else "ssh failed without a message"
+    lines = messages.splitlines() or ["ssh failed without a message"]
+    causes = [line for line in lines if not (_DROPPED_RE.match(line) or re.match(_TIMED_OUT, line))]
+    outcome = "connection closed" if was_dropped(messages) else "no response in time"
+    last = causes[-1] if causes else outcome
+    layer, problem = Layer.REFUSED, f"did not complete the SSH connection: {last}"
     for pattern, known_layer, explanation in _LOGIN_FAILURES:
         if found := re.search(pattern, messages, re.MULTILINE):
-            layer, reason = known_layer, explanation.format_map(_describe(target, messages)) or found[0]
-            if target.proxy_command and was_dropped(messages.splitlines()[-1]):  # a jump host's failure
-                layer, reason = Layer.PROXY, lines[-1]
+            layer, problem = known_layer, explanation.format(*found.groups(), **_describe(target, messages))
             break
-    if layer is Layer.PROXY:
-        reason = f"the proxy command failed: {reason}"
-    elif layer is Layer.LOGIN and target.key_path and not Path(target.key_path).expanduser().exists():
-        reason = f"cannot load the private key {target.key_path}: No such file or directory"
-    through = f"through {target.via.name}: " if target.via else ""
-    return UnreachableError(target.name, through + reason, layer)
+    if target.proxy_command and (was_dropped(lines[-1]) or layer is Layer.TIMED_OUT or not found):
+        # Any match describes a jump host.
+        problem = f"is unreachable through `{expand_proxy_command(target)}`: {last}"
+        return create_error(target, Layer.PROXY, problem, messages)
+    return create_error(target, layer, problem)
 
 
 def _describe(target: SshTarget, messages: str) -> dict[str, str]:
     presented = re.search(r"SHA256:[\w+/]+", messages)
     pinned = ", ".join(map(fingerprint, target.host_keys))
     return {
-        "address": f"[{target.host}]:{target.port}" if ":" in target.host else f"{target.host}:{target.port}",
         "presented": f"host key {presented[0]}" if presented else "another host key",
         "pins": f"{pinned} is pinned for {target.name}: a different host may be using this address",
         "key": f"key {target.key_path}" if target.key_path else "the SSH agent's keys",
+        "causes": "the user does not exist or the key is not authorized",
         "user": target.user,
     }

@@ -15,12 +15,12 @@ import struct
 import threading
 import time
 import weakref
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 _VERSION = 4  # since OpenSSH 5.4
 _HELLO, _NEW_SESSION, _ALIVE_CHECK, _TERMINATE = 0x00000001, 0x10000002, 0x10000004, 0x10000005
-_EXIT_MESSAGE, _SESSION_OPENED = 0x80000004, 0x80000006
+_NEW_FORWARD, _EXIT_MESSAGE, _SESSION_OPENED = 0x10000008, 0x80000004, 0x80000006
 _PLAIN_SESSION = (b"", 0, 0, 0, 0, 0xFFFFFFFF, b"")
 """A reserved field, then no terminal, X11, agent, subsystem, escape character or terminal type."""
 
@@ -57,6 +57,22 @@ def terminate(path: Path) -> None:
         _send(control, _TERMINATE, 0)
         while control.recv(_READ_BYTES):
             pass
+
+
+@contextlib.contextmanager
+def forward(path: Path, host: str, port: int, seconds: float) -> Iterator[socket.socket]:
+    """Yield a socket that the master's server has connected to an address, or raise OSError."""
+    near, far = socket.socketpair()
+    with near, far, _connect(path) as control:
+        _send(control, _NEW_FORWARD, 0, b"", host.encode(), port)
+        for _ in ("input", "output"):
+            _send_socket(control, far)
+        control.settimeout(seconds)
+        if _receive(control)[0] != _SESSION_OPENED:
+            raise SessionRefusedError("the gateway cannot connect to it")
+        far.close()
+        near.settimeout(seconds)
+        yield near
 
 
 class Channel:

@@ -21,7 +21,8 @@ from elasticluster.ssh.master import Master
 from elasticluster.ssh.multiplexing import Channel, SessionRefusedError
 
 _MAX_SESSIONS = 8  # on one connection; sshd's MaxSessions is 10 by default
-_MAX_IDLE = 64  # connections; each is a process
+_MAX_IDLE = 256  # connections; each is a process
+_MAX_INDIRECT = 32  # of these; each has a proxy process too, and may hold three of a gateway's open files
 _ATTEMPTS = 6  # enough to find out that a server allows only one session
 _OPEN_TIMEOUT = 60  # seconds; longer than keepalives take to detect a lost connection
 
@@ -65,6 +66,9 @@ class Pool:
             for entry in self._entries:
                 entry.retired = True
         self._close_unused()
+
+    def is_connected(self, target: SshTarget) -> bool:
+        return any(entry.master.target == target and not entry.retired for entry in self._entries)
 
     def hand_over(self, target: SshTarget) -> Path | None:
         """If the target is connected, give up the connections, which stay open until this process exits."""
@@ -140,7 +144,7 @@ class Pool:
         requested = time.monotonic()
         while True:
             with contextlib.ExitStack() as stack:
-                gateway = stack.enter_context(self._lease_gateway(target))
+                gateway = stack.enter_context(self.lease_gateway(target))
                 try:
                     entry = stack.enter_context(self._hold(target, gateway, sessions))
                 except UnreachableError as error:
@@ -154,7 +158,7 @@ class Pool:
                 entry.retired = True
 
     @contextlib.contextmanager
-    def _lease_gateway(self, target: SshTarget) -> Iterator[_Entry | None]:
+    def lease_gateway(self, target: SshTarget) -> Iterator[_Entry | None]:
         if not target.via:
             yield None
             return
@@ -208,7 +212,11 @@ class Pool:
     def _close_unused(self) -> None:
         with self._lock:
             idle = [entry for entry in self._entries if not entry.users]
-            surplus = [entry for entry in idle if not entry.retired][:-_MAX_IDLE]
+            usable = [entry for entry in idle if not entry.retired]
+            indirect = [
+                entry for entry in usable if entry.master.gateway or entry.master.target.proxy_command
+            ]
+            surplus = {*usable[:-_MAX_IDLE], *indirect[:-_MAX_INDIRECT]}
             unused = [entry for entry in idle if entry.retired or entry in surplus]
             self._entries = [entry for entry in self._entries if entry not in unused]
             directory = None if self._entries else self._directory

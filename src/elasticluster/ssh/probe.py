@@ -1,106 +1,105 @@
-"""Probe SSH logins concurrently and run remote commands for the engine."""
+"""Check which nodes accept SSH logins: wait for a banner, which needs no process, and then run a command."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
+import contextlib
+import threading
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
+from elasticluster._util.openssh import CHEAP_KEY_EXCHANGE, has_slow_key_exchange
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import RemoteCommand
 from elasticluster.model import ClusterRecord, Failure, Layer, ProbeResult, SshTarget
-from elasticluster.ssh.connection import Connection, SshError
+from elasticluster.ssh.errors import NoResponseError, RemoteError, UnreachableError, create_error
 from elasticluster.ssh.hostkeys import write_known_hosts
-from elasticluster.ssh.login import authenticate, host_key, load_key, run_command, session
+from elasticluster.ssh.master import ANY_HOST_KEY, PROBE_CANCELLED
 from elasticluster.ssh.runner import Runner
-from elasticluster.ssh.tunnel import open_connections
 
-if TYPE_CHECKING:
-    import paramiko
-
-_MAX_LOGINS = 32  # threads; logins are I/O-bound
-
-_MAX_CONNECTIONS = 200
-"""Concurrent connection limit. macOS allows 256 open files, and a gateway's sshd needs one per connection."""
-
-_MAX_PROXIES = 10  # by default, sshd starts dropping connections once ten are unauthenticated
+_MAX_CHECKS, _MAX_LOGINS = 200, 32  # at once; they take one and seven of the 256 open files that macOS allows
+_MAX_SLOW_LOGINS = 8
+_MAX_BANNER = 2**13  # bytes, with any lines before it
 
 
 class SshProber:
-    """Checks whether nodes accept SSH logins, with Paramiko, and passes the engine's commands to a runner."""
+    """Probes nodes and runs the engine's commands on the same connections."""
 
     def __init__(self, runner: Runner | None = None) -> None:
         self._runner = runner or Runner()
 
     def probe(self, targets: Sequence[SshTarget]) -> Mapping[str, ProbeResult]:
-        """Try to log in to each target once, concurrently.
-
-        The target's `timeout` applies separately to connecting, key exchange, authentication and the test
-        command.
-
-        Returns:
-            results by target name. A successful result contains the one host key that the server presented.
-        """
-        results: dict[str, ProbeResult] = {}
-        for batch in _batches(targets):
-            with open_connections(batch) as attempts:
-                connections = [attempt for attempt in attempts.values() if isinstance(attempt, Connection)]
-                results |= {
-                    name: ProbeResult(failure=attempt)
-                    for name, attempt in attempts.items()
-                    if isinstance(attempt, Failure)
-                }
-                results |= _log_in_all(connections)
-        return {target.name: results[target.name] for target in targets}
+        """Try to log in to each target, concurrently. If none is pinned, any host key is accepted."""
+        if sum(map(has_slow_key_exchange, targets)) > _MAX_SLOW_LOGINS:
+            with Runner(settings=CHEAP_KEY_EXCHANGE) as runner:  # no data may use these connections
+                return _probe(runner, targets)
+        return _probe(self._runner, targets)
 
     def write_known_hosts(self, cluster: ClusterRecord, path: str) -> None:
-        """Write the pinned keys of all nodes; see :func:`.hostkeys.write_known_hosts`."""
         write_known_hosts(cluster, path)
 
     def output(self, target: SshTarget, command: RemoteCommand | str, seconds: float) -> str:
-        """Run a command on a node; see :meth:`Runner.output`."""
         return self._runner.output(target, command, seconds)
 
 
-def _batches(targets: Sequence[SshTarget]) -> Iterator[list[SshTarget]]:
-    for proxied, size in ((False, _MAX_CONNECTIONS), (True, _MAX_PROXIES)):
-        group = [target for target in targets if bool(target.proxy_command) is proxied]
-        yield from (group[start : start + size] for start in range(0, len(group), size))
+def _probe(runner: Runner, targets: Sequence[SshTarget]) -> dict[str, ProbeResult]:
+    direct = [target for target in targets if not target.via]
+    checks = run_all(lambda target: _check_banner(runner, target), direct, _MAX_CHECKS)
+    failures = dict(zip(direct, checks, strict=True))
+    failed_gateways: dict[SshTarget, Failure] = {}
+    cancelled = threading.Event()
+
+    def probe_one(target: SshTarget) -> ProbeResult:
+        PROBE_CANCELLED.set(cancelled)
+        failure = failures.get(target)
+        if target.via:  # checked only now, because the gateway's `ssh` needs three open files for each node
+            failure = failed_gateways.get(target.via) or _check_banner(runner, target)
+            if failure and failure.layer is Layer.GATEWAY and not runner.is_connected(target.via):
+                failed_gateways[target.via] = failure
+        return ProbeResult(failure=failure) if failure else _log_in(runner, target)
+
+    results = run_all(probe_one, targets, _MAX_LOGINS, on_interrupt=cancelled.set)
+    return {target.name: result for target, result in zip(targets, results, strict=True)}
 
 
-def _log_in_all(connections: Sequence[Connection]) -> dict[str, ProbeResult]:
-    """Log in on every connection. Each key file is loaded only once, because loading can take a second."""
-    keys = {path: _try_load_key(path) for path in {connection.target.key_path for connection in connections}}
-
-    def log_in(connection: Connection) -> ProbeResult:
-        key = keys[connection.target.key_path]
-        return ProbeResult(failure=key) if isinstance(key, Failure) else _log_in(connection, key)
-
-    names = [connection.target.name for connection in connections]
-    return dict(zip(names, run_all(log_in, connections, _MAX_LOGINS), strict=True))
-
-
-def _try_load_key(path: str) -> paramiko.PKey | Failure | None:
+def _check_banner(runner: Runner, target: SshTarget) -> Failure | None:
+    if target.proxy_command or runner.is_connected(target):  # sshd penalizes clients that never log in
+        return None
+    data, layer, problem = b"", Layer.REFUSED, "closed the connection before sending an SSH banner"
     try:
-        return load_key(path)
-    except SshError as exc:
-        return exc.failure
+        with runner.open_socket(target) as connection, contextlib.suppress(ConnectionError):
+            deadline = time.monotonic() + target.timeout
+            while len(data) < _MAX_BANNER and (part := connection.recv(_MAX_BANNER)):
+                data += part
+                if b"SSH-" in data:
+                    return None
+                connection.settimeout(max(deadline - time.monotonic(), 0.001))
+    except UnreachableError as error:
+        return error.failure
+    except OSError:
+        layer = Layer.TIMED_OUT
+        problem = f"accepted the connection but sent no SSH banner within {target.timeout:g} s"
+    if data:
+        problem = f"sent {data.splitlines()[0][:80].decode(errors='replace')!r} instead of an SSH banner"
+    return create_error(target, layer, problem).failure
 
 
-def _log_in(connection: Connection, key: paramiko.PKey | None) -> ProbeResult:
-    """Log in and run a test command, to detect a disabled shell or missing home directory."""
-    target = connection.target
+def _log_in(runner: Runner, target: SshTarget) -> ProbeResult:
+    """Log in and run a command, to detect a disabled shell or a missing home directory."""
     try:
-        with session(connection) as transport:
-            authenticate(transport, connection, key)
-            result = run_command(transport, "true", target.timeout)
-            if result is None:
-                message = f"accepted user {target.user}, but `true` timed out after {target.timeout:g} s"
-                raise connection.error(Layer.TIMED_OUT, message)
-            if result.returncode:
-                output = (result.stdout + result.stderr).decode(errors="replace").strip()
-                reason = f": {output.splitlines()[0]}" if output else ""
-                message = f"accepted user {target.user}, but `true` exited with {result.returncode}{reason}"
-                raise connection.error(Layer.LOGIN, message)
-            return ProbeResult(host_keys=(host_key(transport),))
-    except SshError as exc:
-        return ProbeResult(failure=exc.failure)
+        if not target.host_keys:
+            with runner.connect(replace(target, host_keys=ANY_HOST_KEY)) as master:
+                target = master.target
+        status, stdout, stderr = runner.run(target, RemoteCommand(["true"]), timeout=target.timeout)
+        if not status:
+            return ProbeResult(host_keys=target.host_keys)
+        first_line = (stdout + stderr).strip().partition("\n")[0][:200]
+        layer, problem = Layer.LOGIN, f"`true` exited with {status}: {first_line or 'no output'}"
+    except UnreachableError as error:
+        return ProbeResult(failure=error.failure)
+    except NoResponseError:
+        layer, problem = Layer.TIMED_OUT, f"`true` timed out after {target.timeout:g} s"
+    except RemoteError as error:
+        layer, problem = Layer.LOGIN, error.reason
+    failure = create_error(target, layer, f"accepted user {target.user}, but {problem}").failure
+    return ProbeResult(failure=failure)

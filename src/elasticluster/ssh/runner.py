@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import io
 import os
+import socket
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping
@@ -23,9 +24,10 @@ from elasticluster.ssh.errors import (
     NoResponseError,
     ReplyTooLargeError,
     UnreachableError,
+    explain_connection_failure,
 )
 from elasticluster.ssh.master import Master
-from elasticluster.ssh.multiplexing import Channel
+from elasticluster.ssh.multiplexing import Channel, forward
 from elasticluster.ssh.pool import Pool
 
 MAX_REPLY = 2**26  # bytes
@@ -55,10 +57,14 @@ class Runner:
     Args:
         interactive: whether OpenSSH may prompt on the terminal.
         keepalive: whether to give up a connection after 45 seconds without a sign of life.
+        settings: additional ssh_config(5) settings.
     """
 
-    def __init__(self, *, interactive: bool = False, keepalive: bool = True) -> None:
-        self._pool = Pool(partial(Master, interactive=interactive, keepalive=keepalive))
+    def __init__(
+        self, *, interactive: bool = False, keepalive: bool = True, settings: Mapping[str, str] = NOTHING
+    ) -> None:
+        settings = {"ServerAliveInterval": "15" if keepalive else "0", **settings}
+        self._pool = Pool(partial(Master, interactive=interactive, settings=settings))
         self._version: object = None
         weakref.finalize(self, self._pool.close)
 
@@ -157,6 +163,25 @@ class Runner:
     def connect(self, target: SshTarget) -> AbstractContextManager[Master]:
         """Log in if necessary, and reserve one session on the connection for another program."""
         return self._pool.reserve(target)
+
+    def is_connected(self, target: SshTarget) -> bool:
+        """Return whether there has been a login that the next command would try to reuse."""
+        return self._pool.is_connected(target)
+
+    @contextlib.contextmanager
+    def open_socket(self, target: SshTarget) -> Iterator[socket.socket]:
+        """Connect to the target's SSH port, directly or through its gateway, without logging in there."""
+        with self._pool.lease_gateway(target) as gateway, contextlib.ExitStack() as stack:
+            try:
+                if gateway:
+                    connection = forward(gateway.master.path, target.host, target.port, target.timeout)
+                else:
+                    connection = socket.create_connection((target.host, target.port), target.timeout)
+                opened = stack.enter_context(connection)
+            except (OSError, UnicodeError) as error:
+                messages = gateway.master.read_messages() if gateway else ""
+                raise explain_connection_failure(target, error, messages) from error
+            yield opened
 
     def presents_pinned_key(self, target: SshTarget) -> bool:
         """Return whether the node is still at the target's address.

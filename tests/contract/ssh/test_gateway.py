@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 import subprocess
 from collections.abc import Iterator
 from dataclasses import replace
@@ -121,6 +122,19 @@ def test_unreachable_gateway_fails_all_nodes_behind_it(
     failures = {(failure.layer, failure.message) for result in found.values() if (failure := result.failure)}
     assert list(failures) == [(Layer.GATEWAY, snapshot("frontend001", f"127.0.0.1:{closed_port}"))]
     assert not Runner().presents_pinned_key(targets[0])
+
+
+def test_silent_gateway_is_not_tried_again_for_each_batch_of_nodes(
+    inner: SshTarget, gateway: SshTarget
+) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        silent = replace(gateway, port=listener.getsockname()[1], timeout=1)
+        found = SshProber().probe([replace(inner, name=f"compute{n}", via=silent) for n in range(100)])
+        assert {result.failure.layer for result in found.values()} == {Layer.GATEWAY}
+        listener.settimeout(0)
+        listener.accept()[0].close()
+        with pytest.raises(BlockingIOError):
+            listener.accept()
 
 
 def test_unknown_gateway_host_key_is_not_trusted_on_first_use(

@@ -9,6 +9,8 @@ from elasticluster.providers.ssh.replies import Facts, Summary
 
 pytestmark = pytest.mark.requires("root", "iproute")
 
+OTHER_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"
+
 
 @pytest.fixture
 def client(server):
@@ -31,3 +33,25 @@ def test_empty_reply_does_not_pass_for_an_unclaimed_host(client, tmp_path):
         InstanceError, match=r"^sent an invalid reply to facts\.sh: missing: addresses, claim"
     ):
         client.call(Summary, script)
+
+
+@pytest.mark.parametrize(
+    ("lines", "problem"),
+    [
+        (["@revoked * {key}"], "revoked"),
+        (["@revoked * {key}", "* {key}"], "revoked"),
+        (["@revoked * {key}", "* {key}", "* {other}"], "revoked"),
+        (["@revoked * {other}", "* {other}"], "does not match known_hosts"),
+        (["* {other}"], "does not match known_hosts"),
+    ],
+)
+def test_host_with_a_revoked_or_changed_key_is_rejected(
+    client, server, tmp_path, monkeypatch, lines, problem
+):
+    (tmp_path / ".ssh").mkdir()
+    text = "\n".join([*lines, ""]).format(key=server.host_key, other=OTHER_KEY)
+    (tmp_path / ".ssh/known_hosts").write_text(text)
+    monkeypatch.setenv("HOME", str(tmp_path))
+    with pytest.raises(InstanceError, match=problem):
+        client.call(Summary, FACTS_SCRIPT)
+    assert not client.target.host_keys

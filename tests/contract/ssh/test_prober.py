@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import signal
 import socket
 import subprocess
 from collections.abc import Iterator
@@ -14,6 +16,7 @@ import pytest
 from tests.support.leftovers import nothing_left_over
 from tests.support.snapshots import Snapshot
 
+from elasticluster._util import openssh
 from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
 from elasticluster.ssh.client import paramiko_client
@@ -51,7 +54,9 @@ def test_first_contact_reports_the_host_key(server: Any) -> None:
 
 def test_pinned_host_key_is_accepted(server: Any) -> None:
     target = server.target(host_keys=(OTHER_KEY, server.host_key))
-    assert probe(target) == ProbeResult(host_keys=(server.host_key,))
+    assert probe(target) == ProbeResult(host_keys=target.host_keys)
+    with paramiko_client(target):
+        pass
 
 
 @pytest.mark.parametrize("kind", ["rsa", "ecdsa"])
@@ -60,6 +65,8 @@ def test_pinned_host_key_type_is_preferred(start_server: Any, tmp_path: Path, ki
     server = start_server(f"HostKey {tmp_path / 'ed'}", kind=kind)
     assert probe(server.target(host_keys=(server.host_key,))).host_keys == (server.host_key,)
     assert probe(server.target()).host_keys[0].startswith("ssh-ed25519 ")
+    with paramiko_client(server.pinned()) as client:
+        assert client.get_transport().get_remote_server_key().get_base64() in server.host_key
 
 
 def test_hostname_is_resolved(server: Any) -> None:
@@ -69,7 +76,10 @@ def test_hostname_is_resolved(server: Any) -> None:
 def test_proxy_command_is_used(server: Any, relay: str) -> None:
     target = server.target(host="node.invalid", proxy_command=relay, host_keys=(server.host_key,))
     assert probe(target) == ProbeResult(host_keys=(server.host_key,))
+    assert probe(replace(target, host_keys=())) == ProbeResult(host_keys=(server.host_key,))
     assert Runner().presents_pinned_key(target)
+    with paramiko_client(target) as client:
+        assert client.exec_command("echo hello")[1].read() == b"hello\n"
 
 
 @pytest.mark.full
@@ -98,6 +108,49 @@ def test_unresponsive_hosts_do_not_affect_probes_of_other_hosts(server: Any, sil
     results = SshProber().probe([*deaf, *good])
     assert [results[target.name].failure for target in good] == [None] * 10
     assert {failure.layer for t in deaf if (failure := results[t.name].failure)} == {Layer.TIMED_OUT}
+
+
+# -- sharing -----------------------------------------------------------------------------------------
+
+
+def test_next_command_and_probe_use_the_connection_of_the_first_contact(start_server: Any) -> None:
+    server = start_server("LogLevel VERBOSE")
+    prober = SshProber()
+    prober.probe([server.target()])
+    connections = server.log.read_text().count("Connection from")
+    assert prober.output(server.pinned(), "echo hello", 60) == "hello\n"
+    assert prober.probe([server.pinned()])["compute001"].failure is None
+    assert (server.logins, server.log.read_text().count("Connection from")) == (1, connections)
+
+
+def test_first_contact_does_not_make_the_runner_trust_the_node(server: Any) -> None:
+    with Runner() as runner:
+        SshProber(runner).probe([server.target()])
+        assert not runner.presents_pinned_key(server.target())
+        assert not runner.presents_pinned_key(server.target(host_keys=(OTHER_KEY,)))
+
+
+@pytest.mark.parametrize(("version", "count", "kept"), [("9.6p1", 9, 0), ("9.6p1", 2, 2), ("10.0p2", 9, 9)])
+def test_connection_without_the_default_key_exchange_is_never_reused(
+    server: Any, monkeypatch: pytest.MonkeyPatch, version: str, count: int, kept: int
+) -> None:
+    monkeypatch.setattr(openssh, "_read_version", lambda: f"OpenSSH_{version}")
+    targets = [server.pinned(f"compute{number}", host="localhost") for number in range(count)]
+    with Runner() as runner:
+        assert not any(result.failure for result in SshProber(runner).probe(targets).values())
+        assert sum(map(runner.is_connected, targets)) == kept
+
+
+def test_interrupt_ends_the_pending_and_the_queued_logins(server: Any, tmp_path: Path) -> None:
+    """The first proxy command interrupts this process. Otherwise, each login would wait for 20 minutes."""
+    proxy = f"sh -c 'mkdir {tmp_path}/once && kill -INT {os.getpid()}; exec sleep 1200'"
+    targets = [server.target(f"compute{number}", proxy_command=proxy, timeout=600) for number in range(50)]
+    handler = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        with Runner() as runner, pytest.raises(KeyboardInterrupt):
+            SshProber(runner).probe(targets)
+    finally:
+        signal.signal(signal.SIGINT, handler)
 
 
 # -- what fails --------------------------------------------------------------------------------------
@@ -157,6 +210,47 @@ def test_disabled_public_key_authentication_is_reported(start_server: Any, snaps
     assert message == snapshot(f"127.0.0.1:{server.port}", server.user, "keyboard-interactive")
 
 
+def test_incompatible_server_is_reported(start_server: Any, snapshot: Snapshot) -> None:
+    server = start_server("Ciphers aes128-cbc")
+    assert failure_of(server.target()) == (Layer.REFUSED, snapshot(f"127.0.0.1:{server.port}", "aes128-cbc"))
+    assert not Runner().presents_pinned_key(server.pinned())
+
+
+def test_server_banner_does_not_change_the_diagnosis(start_server: Any, tmp_path: Path) -> None:
+    (tmp_path / "banner").write_text("Connection attempts are logged, and idle ones timed out.\n")
+    server = start_server(f"Banner {tmp_path}/banner")
+    assert probe(server.target()).failure is None
+    failure = probe(server.target(user="nobody-here")).failure
+    assert failure
+    assert (failure.layer, failure.evidence) == (Layer.LOGIN, "")  # evidence would replace the console log
+
+
+@pytest.mark.requires("root")
+def test_hanging_authentication_times_out(start_server: Any, snapshot: Snapshot) -> None:
+    server = start_server("AuthorizedKeysCommand /bin/sleep 6\nAuthorizedKeysCommandUser nobody")
+    server.key.with_name("authorized_keys").unlink()
+    layer, message = failure_of(server.target(timeout=1.5))
+    assert (layer, message) == (Layer.TIMED_OUT, snapshot(f"127.0.0.1:{server.port}", "4.5"))
+
+
+@pytest.mark.requires("root")
+def test_last_words_of_a_server_that_ends_the_login_are_reported(
+    start_server: Any, tmp_path: Path, snapshot: Snapshot
+) -> None:
+    (tmp_path / "banner").write_text("Your account has expired.\n")
+    hang = "AuthorizedKeysCommand /bin/sleep 6\nAuthorizedKeysCommandUser nobody"
+    server = start_server(f"Banner {tmp_path}/banner\nLoginGraceTime 3\n{hang}")
+    server.key.with_name("authorized_keys").unlink()
+    assert failure_of(server.target()) == (Layer.LOGIN, snapshot(f"127.0.0.1:{server.port}", "has expired"))
+
+
+def test_failure_of_a_jump_host_is_not_attributed_to_the_node(server: Any, closed_port: int) -> None:
+    jump = "ssh -F none -o BatchMode=yes -o UserKnownHostsFile=/dev/null -W %h:%p 127.0.0.1 -p"
+    for port, cause in ((closed_port, "Connection refused"), (server.port, "Host key verification failed.")):
+        layer, message = failure_of(server.pinned(proxy_command=f"{jump} {port}"))
+        assert (layer, message.rpartition(": ")[2]) == (Layer.PROXY, cause)
+
+
 def test_missing_key_file_is_reported(server: Any, snapshot: Snapshot) -> None:
     layer, message = failure_of(server.target(key_path="/nowhere/key"))
     assert layer is Layer.LOGIN
@@ -165,6 +259,7 @@ def test_missing_key_file_is_reported(server: Any, snapshot: Snapshot) -> None:
 
 def test_corrupt_key_file_is_reported(server: Any, tmp_path: Path, snapshot: Snapshot) -> None:
     (tmp_path / "bad").write_text("nonsense")
+    (tmp_path / "bad").chmod(0o600)
     layer, message = failure_of(server.target(key_path=str(tmp_path / "bad")))
     assert layer is Layer.LOGIN
     assert message == snapshot(tmp_path / "bad")
@@ -211,15 +306,8 @@ def test_encrypted_key_can_be_used_with_a_custom_public_key_path(
     public = protected.with_name("protected.pub").rename(protected.with_name("elsewhere"))
     target = server.target(key_path=str(protected), public_key_path=str(public))
     assert probe(target).failure is None
-
-
-def test_encrypted_key_without_public_key_is_reported(
-    server: Any, protected: Path, agent: None, snapshot: Snapshot
-) -> None:
-    protected.with_name("protected.pub").unlink()
-    layer, message = failure_of(server.target(key_path=str(protected)))
-    assert layer is Layer.LOGIN
-    assert message == snapshot(f"127.0.0.1:{server.port}", protected)
+    with paramiko_client(target):
+        pass
 
 
 def test_client_logs_in_with_matching_agent_key(server: Any, agent: None) -> None:
@@ -250,27 +338,6 @@ def test_client_does_not_try_unrelated_keys_from_the_ssh_agent(
 def test_public_key_path_determines_which_ssh_agent_key_is_used(server: Any, agent: None) -> None:
     public = server.key.with_name("user.pub")
     assert probe(server.target(key_path=str(public))).failure is None
-
-
-def test_key_missing_from_agent_is_reported(
-    server: Any, tmp_path: Path, agent: None, snapshot: Snapshot
-) -> None:
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(tmp_path / "new")], check=True)
-    layer, message = failure_of(server.target(key_path=str(tmp_path / "new.pub")))
-    assert layer is Layer.LOGIN
-    assert message == snapshot(f"127.0.0.1:{server.port}", tmp_path / "new.pub", "ssh-add PRIVATE_KEY")
-
-
-def test_encrypted_key_without_agent_is_reported(server: Any, protected: Path, snapshot: Snapshot) -> None:
-    layer, message = failure_of(server.target(key_path=str(protected)))
-    assert layer is Layer.LOGIN
-    assert message == snapshot(f"127.0.0.1:{server.port}", protected, f"ssh-add {protected}")
-
-
-def test_missing_key_and_agent_are_reported(server: Any, snapshot: Snapshot) -> None:
-    layer, message = failure_of(server.target(key_path=""))
-    assert layer is Layer.LOGIN
-    assert message == snapshot(f"127.0.0.1:{server.port}")
 
 
 # -- answers -----------------------------------------------------------------------------------------

@@ -177,7 +177,8 @@ def test_failed_step_of_a_login_is_named(runner, target, silent):
     assert fail_to_connect(runner, replace(target, port=free_port()))[0] is Layer.REFUSED
     assert fail_to_connect(runner, replace(target, port=silent, timeout=0.3))[0] is Layer.TIMED_OUT
     proxied = replace(target, proxy_command="sh -c 'echo token expired >&2'")
-    assert fail_to_connect(runner, proxied) == (Layer.PROXY, "the proxy command failed: token expired")
+    layer, reason = fail_to_connect(runner, proxied)
+    assert (layer, reason.rpartition(": ")[2]) == (Layer.PROXY, "token expired")
 
 
 def test_failure_of_the_gateway_is_told_from_that_of_the_node(runner, target):
@@ -212,7 +213,7 @@ def test_long_commands_run_concurrently_within_the_limits_of_sshd(
 
 @pytest.mark.full
 def test_many_nodes_need_few_files_and_processes(runner, target, monkeypatch):
-    monkeypatch.setattr(pool, "_MAX_IDLE", 4)
+    monkeypatch.setattr(pool, "_MAX_INDIRECT", 3)
     gateway = replace(target, name="frontend001")
     nodes = [replace(target, name=f"compute{number}", via=gateway) for number in range(40)]
     limits = resource.getrlimit(resource.RLIMIT_NOFILE)

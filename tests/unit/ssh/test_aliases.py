@@ -3,7 +3,7 @@ import socket
 import pytest
 
 from elasticluster.model import SshTarget
-from elasticluster.ssh.connection import SshError, connect
+from elasticluster.ssh.probe import SshProber
 
 
 @pytest.mark.parametrize(
@@ -26,6 +26,5 @@ def test_connecting_to_an_ssh_config_alias_fails_with_a_hint_on_what_to_use_inst
     )
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setattr(socket, "getaddrinfo", fail)
-    with pytest.raises(SshError) as caught:
-        connect(SshTarget(name="frontend001", host=host, port=22, user="me", key_path="", timeout=2))
-    assert caught.value.failure.message.endswith(ending)
+    target = SshTarget(name="frontend001", host=host, port=22, user="me", key_path="", timeout=2)
+    assert SshProber().probe([target])[target.name].failure.message.endswith(ending)

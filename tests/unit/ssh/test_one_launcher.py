@@ -14,7 +14,6 @@ ALLOWED = {
     "_util/openssh.py": {"connection_options", "command line"},
     "_util/socket_directory.py": {"command line"},  # only ends the masters
     "ssh/aliases.py": {"command line"},  # only prints the user's configuration
-    "ssh/login.py": {"exec_command"},  # the probe's `true`, before a host key is pinned
 }
 
 

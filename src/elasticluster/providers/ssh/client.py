@@ -17,10 +17,9 @@ from elasticluster.engine.interfaces.hosts import HostUnreachableError
 from elasticluster.exceptions import InstanceError
 from elasticluster.model import Json, Layer, Login, NodeSpec, SshTarget
 from elasticluster.naming import printable
-from elasticluster.ssh.connection import SshError, connect
 from elasticluster.ssh.errors import NoResponseError, RemoteError, ReplyTooLargeError
-from elasticluster.ssh.hostkeys import place
-from elasticluster.ssh.login import authenticate, host_key, load_key, session
+from elasticluster.ssh.hostkeys import fingerprint, place
+from elasticluster.ssh.probe import SshProber
 from elasticluster.ssh.runner import Reply, Runner
 
 T = TypeVar("T")
@@ -34,7 +33,7 @@ _COMMAND_NOT_FOUND = 127
 
 
 class HostClient:
-    """Logs in to one host. The first host key that it accepts stays pinned.
+    """Logs in to one host. Its known host keys, or else the first one that it presents, stay pinned.
 
     Attributes:
         host: the host as written in messages.
@@ -73,33 +72,33 @@ class HostClient:
             raise InstanceError(error.message.removeprefix(f"{self.host} ")) from error
 
     def _run(self, command: RemoteCommand, timeout: float) -> Reply:
-        if not self.target.host_keys:
-            self._pin_host_key()
         try:
             with Runner() as runner:
+                if not self.target.host_keys:
+                    self._pin_host_keys(runner)
                 return runner.run(self.target, command, timeout=timeout)
         except (NoResponseError, ReplyTooLargeError) as error:
             raise InstanceError(error.reason) from error
         except RemoteError as error:
             raise HostUnreachableError(f"is unreachable: {error.reason}") from error
 
-    def _pin_host_key(self) -> None:
+    def _pin_host_keys(self, runner: Runner) -> None:
         known, revoked = look_up_host_keys(self.target.host, self.target.port)
-        target = replace(self.target, host_keys=known)
-        try:
-            connection = connect(target)
-            with session(connection) as transport:
-                if host_key(transport) in revoked:
-                    raise InstanceError("presented a host key that known_hosts marks as revoked")
-                authenticate(transport, connection, load_key(target.key_path))
-                self.target, self.is_new = replace(target, host_keys=(host_key(transport),)), not known
-        except SshError as error:
-            if error.failure.layer is Layer.HOST_KEY and known:
-                remove = f"ssh-keygen -R '{place(target.host, target.port)}'"
-                raise InstanceError(
-                    f"does not match known_hosts: {error.failure.message}. If it was reinstalled: {remove}"
-                ) from error
-            raise HostUnreachableError(f"is unreachable: {error.failure.message}") from error
+        valid = tuple(key for key in known if key not in revoked)
+        target = replace(self.target, host_keys=valid or known)  # without a pin, any key would be accepted
+        result = SshProber(runner).probe([target])[target.name]
+        failure = result.failure
+        message = failure.message if failure else ""
+        if any(key in result.host_keys or f"host key {fingerprint(key)}" in message for key in revoked):
+            raise InstanceError("presented a host key that known_hosts marks as revoked")
+        if failure and failure.layer is Layer.HOST_KEY:
+            remove = f"ssh-keygen -R '{place(target.host, target.port)}'"
+            raise InstanceError(
+                f"does not match known_hosts: {failure.message}. If it was reinstalled: {remove}"
+            )
+        if failure:
+            raise HostUnreachableError(f"is unreachable: {failure.message}")
+        self.target, self.is_new = replace(target, host_keys=result.host_keys), not known
 
     def _explain(self, result: Reply) -> str:
         lines = [line for line in result.stderr.strip().splitlines() if "unable to resolve host" not in line]

@@ -1,5 +1,5 @@
 test_output_method_reports_why_the_command_failed[login]:
-- 'node compute001: cannot load the private key /nowhere: No such file or directory'
+- 'node compute001: 127.0.0.1:… login failed: cannot load the private key /nowhere: No such file or directory'
 test_output_method_reports_why_the_command_failed[status]:
 - 'node compute001: exit status 3'
 test_output_method_reports_why_the_command_failed[time]:
