@@ -173,15 +173,17 @@ class Runner:
         """Connect to the target's SSH port, directly or through its gateway, without logging in there."""
         with self._pool.lease_gateway(target) as gateway, contextlib.ExitStack() as stack:
             try:
-                if gateway:
-                    connection = forward(gateway.master.path, target.host, target.port, target.timeout)
-                else:
-                    connection = socket.create_connection((target.host, target.port), target.timeout)
-                opened = stack.enter_context(connection)
+                connection = stack.enter_context(
+                    forward(gateway.master.path, target.host, target.port, target.timeout)
+                    if gateway
+                    else socket.create_connection((target.host, target.port), target.timeout)
+                )
             except (OSError, UnicodeError) as error:
+                if gateway and isinstance(error, TimeoutError):
+                    gateway.retired = True  # `ssh` would keep the attempt's files open for minutes
                 messages = gateway.master.read_messages() if gateway else ""
                 raise explain_connection_failure(target, error, messages) from error
-            yield opened
+            yield connection
 
     def presents_pinned_key(self, target: SshTarget) -> bool:
         """Return whether the node is still at the target's address.

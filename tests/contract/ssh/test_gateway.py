@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import resource
 import socket
 import subprocess
 from collections.abc import Iterator
@@ -13,6 +14,7 @@ import pytest
 from tests.support.leftovers import nothing_left_over
 from tests.support.snapshots import Snapshot
 
+from elasticluster._util import openssh
 from elasticluster._util.pool import run_all
 from elasticluster._util.subprocesses import child
 from elasticluster.model import Layer, ProbeResult, SshTarget
@@ -190,6 +192,27 @@ def test_unresponsive_node_times_out(inner: SshTarget, silent: int, snapshot: Sn
     layer, message = failure_of(replace(inner, port=silent, timeout=1))
     assert layer is Layer.TIMED_OUT
     assert message == snapshot("frontend001", f"127.0.0.1:{silent}", "1")
+
+
+def test_nodes_that_drop_packets_do_not_use_up_the_open_files_of_the_gateway(
+    inner: SshTarget, default_gateway: SshTarget, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """`ssh` keeps a forwarded connection's files until the gateway gives up, which takes minutes."""
+    monkeypatch.setattr(openssh, "_read_version", lambda: "OpenSSH_10.0p2")
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    with (
+        socket.create_server(("127.0.0.1", 0), backlog=0) as listener,
+        socket.create_connection(listener.getsockname()),  # fills the backlog
+        Runner() as runner,
+    ):
+        dead = replace(inner, via=default_gateway, port=listener.getsockname()[1], timeout=0.3)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (256, limits[1]))  # as on macOS
+        try:
+            SshProber(runner).probe([replace(dead, name=f"compute{n}") for n in range(96)])
+            found = SshProber(runner).probe([replace(inner, via=default_gateway, timeout=10)])
+        finally:
+            resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+    assert found["compute001"].failure is None
 
 
 def test_node_host_key_mismatch_is_reported(inner: SshTarget, server: Any, snapshot: Snapshot) -> None:
