@@ -19,14 +19,15 @@ _DROPPED_RE = re.compile(
     r"kex_exchange_identification|Connection (closed|reset) by |.*Connection to .*: Broken pipe"
 )
 _TIMED_OUT = r"^Connection .*timed out"
+_REJECTED = "rejected {key} for user {user}: the user does not exist or the key is not authorized"
 _LOGIN_FAILURES = (  # the first match applies; {0} is the pattern's group
-    (r"Host key verification failed", Layer.HOST_KEY, "presented {presented}, but {pins}"),
+    (r"Host key verification failed", Layer.HOST_KEY, "{mismatch}"),
     (
         r"^(?:Load key|no such identity).*: (.*)",
         Layer.LOGIN,
         "login failed: cannot load the private {key}: {0}",
     ),
-    (r"Permission denied \(.*publickey", Layer.LOGIN, "rejected {key} for user {user}: {causes}"),
+    (r"Permission denied \(.*publickey", Layer.LOGIN, _REJECTED),
     (r"Permission denied \((.*)\)", Layer.LOGIN, "requires {0} authentication for user {user}"),
     (r"(Too many authentication failures)", Layer.LOGIN, "disconnected while authenticating {user}: {0}"),
     (r"^Unable to negotiate with .*?\d: (.*)", Layer.REFUSED, "runs an incompatible SSH server: {0}"),
@@ -144,9 +145,8 @@ def _describe(target: SshTarget, messages: str) -> dict[str, str]:
     presented = re.search(r"SHA256:[\w+/]+", messages)
     pinned = ", ".join(map(fingerprint, target.host_keys))
     return {
-        "presented": f"host key {presented[0]}" if presented else "another host key",
-        "pins": f"{pinned} is pinned for {target.name}: a different host may be using this address",
+        "mismatch": f"presented host key {presented[0] if presented else '(unknown)'}, but {pinned} "
+        f"is pinned for {target.name}: a different host may be using this address",
         "key": f"key {target.key_path}" if target.key_path else "the SSH agent's keys",
-        "causes": "the user does not exist or the key is not authorized",
         "user": target.user,
     }
