@@ -11,7 +11,7 @@ from elasticluster._node.files import copier
 from elasticluster._node.files.received import Receipts
 from elasticluster._node.files.selection import Selection
 from elasticluster._node.files.tree import send_files
-from elasticluster.ssh.guest_copy import hash_source
+from elasticluster.cluster._access.guest_files import hash_source
 
 
 @pytest.fixture(autouse=True)

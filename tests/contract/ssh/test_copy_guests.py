@@ -15,12 +15,12 @@ import pytest
 from tests.support.copying import connect, create, list_files
 
 from elasticluster._util.remote import build_script_argv
-from elasticluster.cluster._access import guest_copy as guest_access
+from elasticluster.cluster._access import guest_copy, guest_files
 from elasticluster.cluster._access.copy import copy_files
 from elasticluster.cluster._access.guest_copy import download_from_guests, upload_to_guests
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.exceptions import ClusterError, UsageError
-from elasticluster.ssh import copy, guest_copy
+from elasticluster.ssh import copy
 from elasticluster.ssh.runner import Runner
 
 pytestmark = [pytest.mark.integration, pytest.mark.requires("linux", "root")]
@@ -66,7 +66,7 @@ def course(server, tmp_path, monkeypatch):
     mounts += " && if [ -e limits ]; then . ./limits; fi"
     prefix = ["unshare", "--mount", "sh", "-c", f'{mounts} && exec "$@"', "sh"]
     monkeypatch.setattr(copy, "build_script_argv", lambda path: [*prefix, *build_script_argv(path)])
-    monkeypatch.setattr(guest_access, "_ACCOUNTS", str(tmp_path / "accounts.json"))
+    monkeypatch.setattr(guest_copy, "_ACCOUNTS", str(tmp_path / "accounts.json"))
     create("week1/task", "week1/data.csv")
     with Runner() as runner:
         course = Course(server, runner)
@@ -270,7 +270,7 @@ def test_guest_without_space_keeps_the_old_version_and_no_partial_file(course):
 
 
 def test_ctrl_c_starts_no_more_copies_and_repeating_serves_everyone(course, monkeypatch):
-    hash_source, is_interrupted, workers = guest_copy.hash_source, threading.Event(), []
+    hash_source, is_interrupted, workers = guest_files.hash_source, threading.Event(), []
 
     def interrupt(base, entry):
         if not workers:
@@ -279,8 +279,8 @@ def test_ctrl_c_starts_no_more_copies_and_repeating_serves_everyone(course, monk
             is_interrupted.wait(60)
         return hash_source(base, entry)
 
-    monkeypatch.setattr(guest_access, "_PARALLEL_COPIES", 1)
-    monkeypatch.setattr(guest_copy, "hash_source", interrupt)
+    monkeypatch.setattr(guest_copy, "_PARALLEL_COPIES", 1)
+    monkeypatch.setattr(guest_files, "hash_source", interrupt)
     previous = signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
     try:
         with pytest.raises(KeyboardInterrupt):

@@ -84,9 +84,9 @@ def upload_to_guests(
         UsageError: a path is invalid, or the cluster has no guests.
         ClusterError: the copy failed for some guests. The others got their files.
     """
+    from elasticluster.cluster._access.guest_files import GuestUpload, hash_source
     from elasticluster.ssh.copy import check_local_sources
     from elasticluster.ssh.exclusions import report_paths
-    from elasticluster.ssh.guest_copy import GuestUpload, hash_source
 
     paths, target = check_paths(sources, destination, upload=True)
     check_local_sources(paths)
@@ -150,7 +150,7 @@ def download_from_guests(
         UsageError: a path is invalid, or the cluster has no guests.
         ClusterError: no guest has such files, or the copy failed for some. The others' files were copied.
     """
-    from elasticluster.ssh.guest_copy import GuestDownload
+    from elasticluster.cluster._access.guest_files import GuestDownload
 
     paths, target = check_paths(sources, destination, upload=False)
     batch = _Batch(handle, _list_guests(handle, host), "Copying from")
