@@ -237,7 +237,7 @@ OTHER_PARSERS = {
     "our own files, which may have been copied from a frontend": (
         *("state/", "cluster/_history/jobs.py", "cluster/_usage/totals.py", "engine/_accounting/spans.py"),
         *("engine/inspection/summary.py", "engine/progress/timeline.py", "_api/bundle.py"),
-        *("cluster/_mirror/history.py", "cluster/_core/block.py"),
+        *("cluster/_mirror/history.py", "cluster/_core/block.py", "cluster/_access/guest_files.py"),
     ),
     "the local Ansible run": ("setup/events.py", "setup/launcher.py"),
     "the client's requests": (
