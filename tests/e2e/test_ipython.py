@@ -229,6 +229,23 @@ class TestDashboard:
         assert dashboard.read("main img, main u") == []
 
     @pytest.mark.full
+    def test_dashboard_shows_no_removed_node_as_unreachable(self, cluster: Any, dashboard: Dashboard) -> None:
+        cluster.ssh("sudo sed -i '/^- labels:/,$d' /etc/prometheus/nodes.yml", "ipython")
+        query = "curl --silent --fail --noproxy '*' http://127.0.0.1:9090/api/v1/targets?state=active"
+        wait_for(lambda: "unreachable" not in cluster.ssh(query, "ipython"))
+        dashboard.load()  # while Prometheus still has their last samples
+        assert "unreachable" not in dashboard.read("td .badge")
+        assert "compute001" in dashboard.read("td a")
+
+    @pytest.mark.full
+    def test_dashboard_counts_no_drained_worker_as_ready(self, cluster: Any, dashboard: Dashboard) -> None:
+        kinds = [{"name": "compute", "maximum": 3}]  # as if the kind were elastic
+        report = {"name": "ipython", "kinds": kinds, "activity": "stopped", "waiting": [], "events": []}
+        script = "cd /etc/prometheus/dashboard && sudo tee cluster.json autoscaler.json"
+        cluster.ok("ssh", "ipython", "--", script, stdin=json.dumps(report))
+        dashboard.expect("#kinds small", "compute: 0 ready, 1 out of service, maximum 3")
+
+    @pytest.mark.full
     def test_dashboard_marks_stale_data_and_recovers(self, cluster: Any, dashboard: Dashboard) -> None:
         cluster.ssh("sudo systemctl stop prometheus", "ipython")
         dashboard.wait_until(lambda: dashboard.read(".stale #stale:not([hidden])"))
