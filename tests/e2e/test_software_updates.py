@@ -3,10 +3,12 @@
 import csv
 import json
 import shlex
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from tests.support.e2e.certificates import HOST_CERTIFICATES, write_certificate
+from tests.support.e2e.course import stop_server
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.e2e.hub_image import hub_image
 from tests.support.e2e.pebble import find_free_port
@@ -17,10 +19,12 @@ from tests.support.released.managed_site import extract_package
 pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered]
 
 RELEASE = "753f52fc"  # 2.1.0
-OUTDATE = """
-/opt/jupyterhub/bin/pip install --quiet tornado==6.4.1
+OUTDATE_CADDY = """
 version=$(/opt/jupyterhub-caddy/bin/caddy version | grep -oE '[0-9.]+' | head -n 1)
 micromamba install --quiet --yes --channel conda-forge --prefix /opt/jupyterhub-caddy "caddy<$version"
+"""
+OUTDATE = """
+/opt/jupyterhub/bin/pip install --quiet tornado==6.4.1
 systemctl restart jupyterhub jupyterhub-https
 
 mkdir -p /tmp/fixed/DEBIAN /srv/apt/dists/lab-security/main/binary-all && cd /srv/apt
@@ -52,6 +56,11 @@ sed -i 's/QUIET_SECONDS = 600/QUIET_SECONDS = 0/' /etc/jupyterhub/update.py
 UPDATE = (
     "systemctl start jupyterhub-update || :; journalctl --sync; journalctl -u jupyterhub-update -o cat -n 20"
 )
+COUNT_USERS = """python3 -c "
+import sqlite3
+database = sqlite3.connect('/var/lib/jupyterhub/jupyterhub.sqlite')
+print(*database.execute('SELECT count(*) FROM users').fetchone())"
+"""
 HEALTH = "http://127.0.0.1:8000/hub/health"
 VERSIONS = "/opt/jupyterhub/bin/pip freeze --local; /opt/jupyterhub-caddy/bin/caddy version"
 
@@ -104,6 +113,22 @@ class Course:
         assert student.log_in(login["password"]) == 302
         return student
 
+    def update_during_logins(self, handout):
+        """Run the automatic update while a student keeps logging in, and return its log.
+
+        No login may fail, and the hub's service must stay up, because logins would wait for its restart.
+        """
+        state = "systemctl show --property=InvocationID jupyterhub"
+        before = self.run(state)
+        with ThreadPoolExecutor(1) as pool:
+            log = pool.submit(self.run, UPDATE)
+            while not log.done():
+                home = self.log_in(handout).request("GET", "/hub/home", allow_redirects=False)
+                assert home.status_code == 200
+                time.sleep(0.5)
+        assert self.run(state) == before
+        return log.result()
+
 
 @pytest.fixture(scope="module")
 def course(new_user, engine):
@@ -116,10 +141,10 @@ def course(new_user, engine):
 
 
 def test_outdated_hub_is_upgraded_and_keeps_its_passwords_and_database(course):
-    course.run(OUTDATE)
+    course.run(OUTDATE_CADDY + OUTDATE)
     course.run(f"curl --retry 300 --retry-delay 1 --retry-all-errors -sf --noproxy '*' {HEALTH}")
     handout, outdated = course.run_release("handout", "lab", "ada", "--csv"), course.run(VERSIONS)
-    student = course.log_in(handout)
+    course.log_in(handout)
     course.run("test ! -e /etc/jupyterhub/elasticluster_hub")  # this is 2.1.0's hub
     assert "pending security updates" in course.read_notes()
 
@@ -131,8 +156,8 @@ def test_outdated_hub_is_upgraded_and_keeps_its_passwords_and_database(course):
     assert {tornado, caddy} <= {*outdated.splitlines()} - {*course.run(VERSIONS).splitlines()}
     assert course.run("dpkg-query --show fixed").split() == ["fixed", "2"]
     assert "pending security updates" not in course.read_notes()
-    course.log_in(handout)
-    student.start_kernel()  # the database still knows these cookies
+    assert course.run(COUNT_USERS) == "1"
+    (student := course.log_in(handout)).start_kernel()
     assert student.run("print(6 * 7)").endswith("42")
 
 
@@ -159,7 +184,7 @@ def test_next_setup_upgrades_nothing_and_a_broken_release_is_rolled_back(course)
     assert course.update("second")[0] == 0
 
 
-def test_hub_updates_itself_while_no_server_runs_and_no_login_fails(course):
+def test_hub_updates_itself_while_no_server_runs_and_no_login_fails_or_waits_for_a_restart(course):
     handout = course.teacher.ok("handout", "lab", "ada", "--csv")
     course.run("systemctl is-enabled jupyterhub-update.timer && systemctl stop jupyterhub-update.timer")
     # The second has a newer major version, and the hub does not need the third.
@@ -171,22 +196,22 @@ def test_hub_updates_itself_while_no_server_runs_and_no_login_fails(course):
     assert {*outdated} <= {*course.run(VERSIONS).splitlines()}
     assert student.run("print(6 * 7)").endswith("42")
 
-    student.request("GET", "/hub/home")
-    student.request("DELETE", "/hub/api/users/ada/server").raise_for_status()
-    wait_for(lambda: not student.request("GET", "/hub/api/users/ada").json()["servers"], 300)
-    with ThreadPoolExecutor(1) as pool:
-        log = pool.submit(course.run, UPDATE)
-        course.run("timeout 900 sh -c 'while systemctl is-active --quiet jupyterhub; do sleep 0.2; done'")
-        course.log_in(handout)
-    assert "JupyterHub was updated" in log.result()
-    assert {*outdated} - {*course.run(VERSIONS).splitlines()} == {"tornado==6.4.1"}
+    stop_server(student, "ada")
+    course.run(OUTDATE_CADDY)
+    caddy = course.run(VERSIONS).splitlines()[-1]
+    assert "JupyterHub was updated" in course.update_during_logins(handout)
+    assert {*outdated, caddy} - {*course.run(VERSIONS).splitlines()} == {"tornado==6.4.1", caddy}
+    student.start_kernel()
+    assert student.run("print(6 * 7)").endswith("42")
+    stop_server(student, "ada")
     assert course.run(UPDATE).count("JupyterHub was updated") == 1
 
 
 def test_failed_automatic_update_is_rolled_back_and_reported_until_it_is_turned_off(course):
     versions = course.run(VERSIONS)
     course.run(PUBLISH_BROKEN_RELEASE + MAKE_UPDATE_DUE)
-    assert "keeps its previous version: jupyterhub.service exited" in course.run(UPDATE)
+    log = course.update_during_logins(course.teacher.ok("handout", "lab", "ada", "--csv"))
+    assert "keeps its previous version: the new version exited: ImportError" in log
     course.run("rm /opt/jupyterhub/pip.conf")
     assert course.run(VERSIONS) == versions
     assert "automatic update failed" in course.read_notes()

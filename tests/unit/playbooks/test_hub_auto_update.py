@@ -7,7 +7,13 @@ import sqlite3
 
 import pytest
 
-from elasticluster.playbooks.software.roles.jupyterhub.files import auto_update, majors, update_state, upgrade
+from elasticluster.playbooks.software.roles.jupyterhub.files import (
+    auto_update,
+    majors,
+    switch,
+    update_state,
+    upgrade,
+)
 
 NOW = 1_800_000_000  # 2027-01-15 08:00 UTC
 
@@ -62,16 +68,45 @@ def test_hub_is_in_use_while_it_has_a_server_or_a_recent_visitor(tmp_path, serve
     assert auto_update.is_in_use(tmp_path / "hub.sqlite", NOW) == is_in_use
 
 
+def build_request(directory):
+    environments = {name: {"prefix": directory / name} for name in ("proxy", "caddy")}
+    fields = {**dict.fromkeys(upgrade.Request._fields, ""), **environments, "hub": directory / "hub"}
+    return upgrade.Request(**fields)
+
+
 def test_prepared_update_stays_due_if_somebody_has_arrived_meanwhile(tmp_path, set_ages, monkeypatch):
     set_ages(installed=8)
-    environments = {"proxy": {"prefix": tmp_path / "proxy"}, "caddy": {"prefix": tmp_path / "caddy"}}
-    request = upgrade.Request(**dict.fromkeys(upgrade.Request._fields, "") | environments)
     monkeypatch.setattr(auto_update, "SNAPSHOT", tmp_path / "snapshot")
     monkeypatch.setattr(auto_update, "prepare", lambda _: (tmp_path / "caddy.new").mkdir())
     monkeypatch.setattr(auto_update, "is_quiet", lambda: False)
     monkeypatch.setattr(auto_update, "switch", lambda *_: pytest.fail("the hub was stopped"))
-    assert "postponed" in auto_update.try_upgrade(request._replace(hub=tmp_path / "hub"), tmp_path, "python")
+    assert "postponed" in auto_update.try_upgrade(build_request(tmp_path), tmp_path, "python")
     assert update_state.is_update_due(NOW)
+
+
+@pytest.mark.parametrize(
+    ("migration", "server", "steps"),
+    [("first", None, ["hand over"]), ("second", None, ["restart"]), ("first", 1, [])],
+    ids=["same schema", "new schema", "a server has started"],
+)
+def test_hub_is_restarted_only_for_a_new_database_schema(tmp_path, monkeypatch, migration, server, steps):
+    def hand_over(*_):
+        if server:
+            raise switch.UpgradeError("the new version exited")
+        done.append("hand over")
+
+    for prefix, name in (("hub", "first"), ("hub.new", migration)):
+        (versions := tmp_path / prefix / "lib/python3/site-packages/jupyterhub/alembic/versions").mkdir(
+            parents=True
+        )
+        (versions / f"{name}.py").touch()
+    done = []
+    monkeypatch.setattr(auto_update, "hand_over", hand_over)
+    monkeypatch.setattr(auto_update, "switch", lambda *_: done.append("restart"))
+    monkeypatch.setattr(auto_update, "is_quiet", lambda: True)
+    monkeypatch.setattr(auto_update, "read_use", lambda _: (server, 0))
+    assert auto_update.install_copies(build_request(tmp_path)) == bool(steps)
+    assert done == steps
 
 
 def install(prefix, *, from_url=(), **versions):

@@ -17,7 +17,13 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import output, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.class_python import update
+from elasticluster.playbooks.software.roles.jupyterhub.files.seamless import (
+    hand_over,
+    keep_port_open,
+    needs_migration,
+)
 from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
+    CADDY,
     DATABASE,
     HUB,
     SNAPSHOT,
@@ -44,17 +50,22 @@ from elasticluster.playbooks.software.roles.jupyterhub.files.upgrade import (
 QUIET_SECONDS = 600
 HOLD = Path("/run/elasticluster-hub-setup")  # also in vars/main.yml
 HOLD_SECONDS = 7200  # a setup that has failed leaves the file behind
+POSTPONED = "The update is postponed, because JupyterHub is in use again."
 USE_QUERY = """
 SELECT (SELECT count(*) FROM spawners WHERE server_id IS NOT NULL), (SELECT max(last_activity) FROM users)
 """
 
 
-def is_in_use(database: Path, now: float) -> bool:
-    """Return whether a notebook server is running or starting on any node, or somebody has just visited."""
+def read_use(database: Path) -> tuple[int, float]:
+    """Return how many notebook servers are running or starting, and the time of the last visit."""
     with contextlib.closing(sqlite3.connect(f"file:{database}?mode=ro", uri=True)) as connection:
         servers, visited = connection.execute(USE_QUERY).fetchone()
-    last = datetime.fromisoformat(visited).replace(tzinfo=timezone.utc).timestamp() if visited else 0
-    return bool(servers) or now - last < QUIET_SECONDS
+    return servers, datetime.fromisoformat(visited).replace(tzinfo=timezone.utc).timestamp() if visited else 0
+
+
+def is_in_use(database: Path, now: float) -> bool:
+    servers, visited = read_use(database)
+    return bool(servers) or now - visited < QUIET_SECONDS
 
 
 def has_settled() -> bool:
@@ -70,6 +81,27 @@ def is_quiet() -> bool:
     return get_age(HOLD, now) > HOLD_SECONDS and has_settled() and not is_in_use(STATE / DATABASE[0], now)
 
 
+def install_copies(request: Request) -> bool:
+    """Put the prepared copies into service. Return false if somebody has started a server meanwhile."""
+    hub, proxy, caddy = map_services(request)
+    if get_new(caddy).exists():
+        with keep_port_open(caddy):
+            switch({caddy: CADDY}, hub, request.probe)
+        discard_copies([caddy])
+    if needs_migration(hub):
+        if not is_quiet():
+            return False
+        switch({hub: HUB, proxy: HUB}, hub, request.probe)
+    elif prefixes := [prefix for prefix in (hub, proxy) if get_new(prefix).exists()]:
+        try:
+            hand_over(prefixes, hub)
+        except UpgradeError:
+            if not SNAPSHOT.exists() and read_use(STATE / DATABASE[0])[0]:
+                return False
+            raise
+    return True
+
+
 def try_upgrade(request: Request, user_prefix: Path, python: str) -> str:
     """Complete an unfinished switch, or make an upgrade. Return the outcome."""
     services, hub = map_services(request), Path(request.hub)
@@ -80,9 +112,12 @@ def try_upgrade(request: Request, user_prefix: Path, python: str) -> str:
             record_success()
             return "JupyterHub is up to date."
         if not is_quiet():
-            return "The update is postponed, because JupyterHub is in use again."
+            return POSTPONED
     signal.signal(signal.SIGTERM, signal.SIG_IGN)  # from here on, stopping would leave the hub down
-    switch(services, hub, request.probe)
+    if SNAPSHOT.exists():
+        switch(services, hub, request.probe)
+    elif not install_copies(request):
+        return POSTPONED
     update(user_prefix, hub, python)
     record_success()
     return "JupyterHub was updated."

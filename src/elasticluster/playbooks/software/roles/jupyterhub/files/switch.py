@@ -86,6 +86,10 @@ def migrate_database(hub: Path) -> None:
         saved.unlink()
 
 
+def query_service(service: str, name: str) -> str:
+    return run("systemctl", "show", "--value", f"--property={name}", service, timeout=TIMEOUT).stdout.strip()
+
+
 def read_cause(invocation: str) -> str:
     """Return the last exception that a service has logged, or else its last message."""
     run("journalctl", "--sync", timeout=TIMEOUT)
@@ -98,18 +102,15 @@ def read_cause(invocation: str) -> str:
 def try_to_start(service: str, probe: str) -> str:
     """Start a service and wait until it is ready. If it exits instead, return the cause."""
 
-    def query(name: str) -> str:
-        command = ("systemctl", "show", "--value", f"--property={name}", service)
-        return run(*command, timeout=TIMEOUT).stdout.strip()
-
     def is_running() -> bool:
-        return query("ActiveState") == "active" and query("InvocationID") == invocation
+        is_active = query_service(service, "ActiveState") == "active"
+        return is_active and query_service(service, "InvocationID") == invocation
 
     def is_settled() -> bool:
         return service != HUB or not is_running() or not run(*shlex.split(probe)).error
 
     run("systemctl", "start", service, timeout=TIMEOUT)
-    invocation = query("InvocationID")
+    invocation = query_service(service, "InvocationID")
     if not poll(is_settled, TIMEOUT, delay=1):
         raise UpgradeError(f"{service} did not respond within {TIMEOUT} seconds")
     return "" if is_running() else f"{service} exited: {read_cause(invocation)}"

@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from .authenticator import PasswordFileAuthenticator
+from .handover import accept_successors
+from .jobs import Jobs
 from .profile_spawner import configure_profiles
 from .proxy import PatientProxy
 from .roles import ROLES
@@ -55,6 +57,7 @@ def configure(config: Any, settings: Settings) -> None:
     config.JupyterHub.template_vars["idle_minutes"] = settings.idle_minutes
     require_sessions()
     Revocations().start()
+    accept_successors(Jobs.leave_to_successor)
 
 
 def configure_authenticator(config: Any) -> None:

@@ -147,6 +147,8 @@ class Jobs:
         error: why the last query failed, or an empty string. The jobs then keep their last known state.
     """
 
+    is_replaced = False
+
     def __init__(self, is_admitted: Callable[[str], object]) -> None:
         self.error = ""
         self._is_admitted = is_admitted
@@ -203,6 +205,11 @@ class Jobs:
                 _, listed = self._listed.get(job.id, ("", Job(job.id, "UNKNOWN")))
                 job.update(listed)
 
+    @classmethod
+    def leave_to_successor(cls) -> None:
+        """Cancel no more orphans, because they may belong to the hub that has replaced this one."""
+        cls.is_replaced = True
+
     async def sweep(self) -> None:
         """Cancel the jobs that belong to no server, and those of users who have been removed."""
         for user in [user for user in self._jobs if not self._is_admitted(user)]:
@@ -214,7 +221,7 @@ class Jobs:
             for user, job in self._listed.values()
             if not (job.has_ended or job.id in owned or user in self._submitting)
         ]
-        if orphans and not self.error:
+        if orphans and not (self.error or self.is_replaced):
             log.warning("Cancelling jobs that belong to no server: %s", ", ".join(orphans))
             await self._cancel(orphans)
 
