@@ -212,7 +212,7 @@ def test_students_password_sessions_and_tokens_last_until_the_provider_has_worke
         return [
             script.get(f"{course.url}/hub/api/user", headers={"Authorization": f"token {token}"}).ok,
             user.request("GET", "/hub/home", allow_redirects=False).status_code == 200,
-            course.ssh(f"sudo jupyterhub-password {user.user}") == password,
+            course.ssh(f"sudo jupyterhub-password {user.user} || :") == password,
         ]
 
     student, teacher = log_in("ada"), log_in("teacher")
