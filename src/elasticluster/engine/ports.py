@@ -105,6 +105,7 @@ class ComputeProvider(Protocol):
         Raises:
             CloudProviderError: a check failed; the message explains how to fix it.
         """
+        return
 
     def prepare(self, cluster: ClusterRecord, key: KeyPair) -> None:
         """Create the cluster's shared resources (network, volume, security group, key pair).
@@ -114,6 +115,7 @@ class ComputeProvider(Protocol):
         Raises:
             CloudProviderError: creation failed, or a different key with the same name exists.
         """
+        return
 
     def create_instances(self, request: InstanceRequest) -> Created:
         """Request instances and return without waiting for them to boot.
@@ -176,6 +178,7 @@ class ComputeProvider(Protocol):
 
     def release(self, cluster: str) -> None:
         """Delete the resources that :meth:`prepare` created for a cluster UUID. Idempotent."""
+        return
 
     def host_keys(self, ids: Sequence[str]) -> Mapping[str, tuple[str, ...]]:
         """Fetch SSH host keys through the cloud API, without connecting to the instances.
@@ -278,6 +281,7 @@ class ImageProvider(Protocol):
         Raises:
             CloudProviderError: an image is not available.
         """
+        return
 
     def image_base(self, spec: NodeSpec) -> str:
         """Return a fingerprint that changes whenever the content of the node's base image changes.
@@ -361,6 +365,7 @@ class VolumeProvider(Protocol):
             wanted: the existing volume for each specification, or None if it has to be created.
             server: the node to attach them to.
         """
+        return
 
     def ensure_volume(self, spec: VolumeSpec, owner: str, instance_id: str) -> Volume:
         """Attach the owner's volume to an instance and return it, creating it first if necessary.
@@ -376,6 +381,7 @@ class VolumeProvider(Protocol):
 
     def mark_volume(self, volume: Volume, state: str) -> None:
         """Record a volume's state, so that later listings return it as :attr:`Volume.state`."""
+        return
 
     def resize_volume(self, volume: Volume, size: int) -> None:
         """Request that an attached volume be enlarged to `size` GB."""
@@ -387,6 +393,7 @@ class VolumeProvider(Protocol):
 
     def remove_volume(self, volume: Volume) -> None:
         """Permanently delete a volume and its data; raise an error if it is attached."""
+        return
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
