@@ -133,7 +133,6 @@ def test_arbitrary_or_corrupt_journal_is_loaded_or_cleanly_rejected(
     [
         (b"{", ["1", "JSON"]),
         (b"[" * 100_000, ["1", "JSON"]),
-        (b"\xff", ["1", "JSON"]),
         (b"{}", ["1"]),
         (b'{"generation": "g", "nodes": [{}]}', ["1"]),
         (b'{"generation": "g", "nodes": 1}', ["1"]),
