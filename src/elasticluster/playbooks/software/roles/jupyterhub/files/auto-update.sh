@@ -7,6 +7,7 @@ case $1 in
 hold)
   touch "$2"
   [ ! -e "$unit.service" ] || systemctl stop jupyterhub-update.service
+  [ ! -e /var/lib/jupyterhub/before-upgrade/handover ] || echo interrupted
   exit
   ;;
 on)

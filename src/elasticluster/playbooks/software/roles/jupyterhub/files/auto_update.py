@@ -18,6 +18,8 @@ from pathlib import Path
 from elasticluster.playbooks.nodelib import output, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.class_python import update
 from elasticluster.playbooks.software.roles.jupyterhub.files.seamless import (
+    HANDOVER,
+    end_handover,
     hand_over,
     keep_port_open,
     needs_migration,
@@ -114,7 +116,10 @@ def try_upgrade(request: Request, user_prefix: Path, python: str) -> str:
         if not is_quiet():
             return POSTPONED
     signal.signal(signal.SIGTERM, signal.SIG_IGN)  # from here on, stopping would leave the hub down
-    if SNAPSHOT.exists():
+    if HANDOVER.exists():
+        if not end_handover([hub, Path(request.proxy["prefix"])]):
+            return "The update was interrupted, and is still due."
+    elif SNAPSHOT.exists():
         switch(services, hub, request.probe)
     elif not install_copies(request):
         return POSTPONED

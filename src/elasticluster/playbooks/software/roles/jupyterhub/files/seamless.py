@@ -1,5 +1,9 @@
 # ruff: noqa: INP001 - runs on nodes
-"""Put upgraded copies into service without the restart that ``switch.py`` needs."""
+"""Put upgraded copies into service without the restart that ``switch.py`` needs.
+
+While a handover is unfinished, ``SNAPSHOT`` contains ``HANDOVER``. The hub may then be running from the
+copies, so the next run must neither delete them nor stop the hub.
+"""
 
 from __future__ import annotations
 
@@ -9,20 +13,23 @@ import shlex
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from elasticluster.playbooks.nodelib import run
+from elasticluster.playbooks.nodelib import poll, run
 from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
     CADDY,
     HUB,
+    SNAPSHOT,
     TIMEOUT,
     UpgradeError,
     call,
     finish,
     get_new,
-    move_forward,
+    get_old,
+    move_copies,
     query_service,
     read_cause,
 )
 
+HANDOVER = SNAPSHOT / "handover"  # also in auto-update.sh
 SUCCESSOR = Path("/run/elasticluster-hub-successor")  # also in jupyterhub.service.j2
 SUCCESSOR_ARGUMENTS = (
     "/etc/jupyterhub/elasticluster_hub/handover.py",
@@ -47,25 +54,56 @@ def needs_migration(hub: Path) -> bool:
     return get_new(hub).exists() and list_migrations(get_new(hub)) != list_migrations(hub)
 
 
+def begin_handover() -> None:
+    """Create the snapshot and its marker in one step, because the snapshot alone calls for a restart."""
+    partial = SNAPSHOT.with_suffix(".partial")
+    partial.mkdir(mode=0o700, exist_ok=True)
+    (partial / HANDOVER.name).touch()
+    partial.rename(SNAPSHOT)
+    os.sync()  # also so that moving the files takes no time
+
+
+def has_taken_over(prefixes: Collection[Path]) -> bool:
+    """Return whether the hub runs from the copies, or did so when an earlier run began to move them."""
+    if not poll(lambda: query_service(HUB, "ActiveState") not in ("reloading", ""), TIMEOUT, delay=1):
+        raise UpgradeError(f"{HUB} did not finish reloading within {TIMEOUT} seconds")
+    root = f"/proc/{query_service(HUB, 'MainPID')}/root"
+    for prefix in prefixes:
+        with contextlib.suppress(FileNotFoundError):  # it has no copy, or the hub is not running
+            if get_old(prefix).exists() or get_new(prefix).samefile(f"{root}{prefix}"):
+                return True
+    return False
+
+
+def end_handover(prefixes: Collection[Path]) -> bool:
+    """Move the copies into place if the new hub has taken over, and return whether it has."""
+    if is_new := has_taken_over(prefixes):
+        move_copies(prefixes)
+    finish()
+    return is_new
+
+
 def hand_over(prefixes: Collection[Path], hub: Path) -> None:
     """Start a hub that alone sees the copies in place of the originals. Move them once it has taken over.
 
     Raises:
-        UpgradeError: the new hub has failed, or the old one is in use. The files are unchanged.
+        UpgradeError: the new hub has failed, or the old one is in use. The files are unchanged,
+            unless `HANDOVER` still exists.
     """
     commands = [["mount", "--bind", str(get_new(prefix)), str(prefix)] for prefix in prefixes]
     commands.append(["exec", f"{hub}/bin/python", "-I", *SUCCESSOR_ARGUMENTS])
     invocation = query_service(HUB, "InvocationID")
-    os.sync()  # so that moving the files takes no time
+    begin_handover()
     SUCCESSOR.touch(mode=0o600)
     try:
         SUCCESSOR.write_text("\n".join(shlex.join(command) for command in commands))
-        if run("systemctl", "reload", HUB, timeout=2 * TIMEOUT).error:
+        if not run("systemctl", "reload", HUB, timeout=2 * TIMEOUT).error:
+            move_copies(prefixes)
+            finish()
+        elif not end_handover(prefixes):  # the reload goes on if systemctl is killed
             raise UpgradeError(f"the new version exited: {read_cause(invocation)}")
     finally:
         SUCCESSOR.unlink()
-    move_forward(prefixes, hub)
-    finish()
 
 
 @contextlib.contextmanager

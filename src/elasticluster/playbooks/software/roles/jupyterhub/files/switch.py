@@ -130,17 +130,21 @@ def start(services: Collection[str], probe: str) -> None:
             is_first_try = False
 
 
-def move_forward(prefixes: Collection[Path], hub: Path) -> None:
-    SNAPSHOT.mkdir(mode=0o700, parents=True, exist_ok=True)
-    if hub in prefixes and not get_old(hub).exists():
-        copy_database(STATE, SNAPSHOT)
-    os.sync()
+def move_copies(prefixes: Collection[Path]) -> None:
     for prefix in prefixes:
         if get_new(prefix).exists():
             if not get_old(prefix).exists():
                 set_aside(prefix)
             remove(prefix)
             get_new(prefix).rename(prefix)
+
+
+def move_forward(prefixes: Collection[Path], hub: Path) -> None:
+    SNAPSHOT.mkdir(mode=0o700, parents=True, exist_ok=True)
+    if hub in prefixes and not get_old(hub).exists():
+        copy_database(STATE, SNAPSHOT)
+    os.sync()
+    move_copies(prefixes)
 
 
 def move_back(prefixes: Collection[Path], hub: Path) -> None:

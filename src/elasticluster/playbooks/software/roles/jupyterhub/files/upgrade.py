@@ -26,6 +26,7 @@ from elasticluster.playbooks.software.roles.jupyterhub.files.majors import (
     constrain_python,
     list_class_requirements,
 )
+from elasticluster.playbooks.software.roles.jupyterhub.files.seamless import HANDOVER, end_handover
 from elasticluster.playbooks.software.roles.jupyterhub.files.switch import (
     CADDY,
     HUB,
@@ -156,7 +157,9 @@ def upgrade(request: Request) -> dict[str, Any]:
     if not (is_changed or is_due(request)):
         return {"changed": False}
     try:
-        if is_changed:
+        if HANDOVER.exists():
+            end_handover([hub, Path(request.proxy["prefix"])])
+        elif is_changed:
             restarted += switch(users, hub, request.probe)
         if is_due(request):
             discard_copies(users)

@@ -3,10 +3,18 @@
   elasticluster_script:
     name: auto-update.sh
     args: [hold, "{{ jupyterhub_hold_file }}"]
+  register: jupyterhub_held
   changed_when: false
   when:
     - jupyterhub_is_hub
     - jupyterhub_is_due
+
+- name: Finish an interrupted automatic update # or its copy would replace what this run installs
+  elasticluster_script:
+    name: upgrade.py
+    stdin: "{{ jupyterhub_upgrade | combine({'update_id': '', 'always': false}) | to_json }}" # may contain passwords
+    json: true
+  when: jupyterhub_held.stdout | default("") == "interrupted"
 
 - name: Install JupyterHub
   ansible.builtin.include_tasks: install.yml
