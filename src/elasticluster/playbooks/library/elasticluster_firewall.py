@@ -29,7 +29,7 @@ import os
 import re
 import shutil
 import subprocess
-from ipaddress import collapse_addresses, ip_network
+from ipaddress import collapse_addresses, ip_address, ip_network
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree as ET
@@ -214,23 +214,65 @@ def read_sources(zone: Path) -> list[str]:
     return [source.get("address", "") for source in ET.parse(zone).findall("source")]  # noqa: S314 - root's
 
 
+def list_routes() -> list[dict[str, Any]]:
+    """Return the routes to this node's IPv4 subnets."""
+    query = (find_program("ip") or "ip", "--json", "-4", "route", "show", "proto", "kernel", "scope", "link")
+    return [*json.loads(run_command(*query, check=True).stdout)]
+
+
+def is_address(source: str) -> bool:
+    return bool(re.fullmatch(r"[\d.]+", source))
+
+
 def find_unrecorded_sources(addresses: set[str]) -> set[str]:
     """Return the sources that ``firewall.sh`` has added, as it did on every network until version 2.2.
 
-    It appended the nodes' addresses, this node's included, and then the subnet. A subnet is the
-    administrator's if it precedes this node's address, or was there when the host was claimed.
+    In one call, it appended the nodes' addresses, this node's included, and then the subnet. So the addresses
+    between those two belong to nodes, even if they have since been removed. A subnet is the administrator's
+    if it precedes this node's address, or was there when the host was claimed.
     """
     original = read_sources(ORIGINAL_ZONE)
     sources = [source for source in read_sources(TRUSTED_ZONE) if source not in original]
     if not addresses.intersection(sources):
         return set()
-    query = (find_program("ip") or "ip", "--json", "-4", "route", "show", "proto", "kernel", "scope", "link")
     found: set[str] = set()
-    for route in json.loads(run_command(*query, check=True).stdout):
+    for route in list_routes():
         if (own := route.get("prefsrc")) in addresses.intersection(sources):
             found |= addresses.intersection(sources)
-            found |= {route["dst"]}.intersection(sources[sources.index(own) :])
+            later = sources[sources.index(own) :]
+            if route["dst"] in later:
+                found.add(route["dst"])
+                between = later[: later.index(route["dst"])]
+                if all(map(is_address, between)):
+                    found.update(between)
     return found
+
+
+def describe_strangers(params: dict[str, Any]) -> str:
+    """Name the other hosts of the subnet that firewalld trusts. They may be nodes that were removed."""
+    if params["state"] == "extended" or not params["nodes"]:
+        return ""
+    nodes = {address for first, others in params["nodes"].items() for address in (first, *others)}
+    others = [
+        ip_address(text) for text in read_sources(TRUSTED_ZONE) if is_address(text) and text not in nodes
+    ]
+    if not others or run_command("systemctl", "is-active", "firewalld").returncode:
+        return ""
+    subnets = [ip_network(route["dst"]) for route in list_routes() if route.get("prefsrc") in nodes]
+    trusted = [ip_network(text, strict=False) for text in params["trusted"]]
+    strangers = [
+        str(address)
+        for address in others
+        if any(address in subnet for subnet in subnets) and not any(address in network for network in trusted)
+    ]
+    if not strangers:
+        return ""
+    options = " ".join(f"--remove-source={address}" for address in strangers)
+    return (
+        f"firewalld trusts addresses that belong to no node: {', '.join(strangers)}. To remove them, run "
+        f"`sudo firewall-cmd --permanent --zone=trusted {options} && sudo firewall-cmd --reload` "
+        "on this node. To give them the same access as a node, list them in common_trusted_networks."
+    )
 
 
 def trust_in_firewalld(addresses: set[str]) -> bool:
@@ -304,11 +346,13 @@ def run_module(params: dict[str, Any]) -> dict[str, Any]:
         return {"skipped": True, "msg": "check mode is not supported"}
     os.umask(0o022)  # sudo keeps a stricter umask of the login user
     try:
-        return {"changed": apply(params)}
+        changed = apply(params)
+        warning = describe_strangers(params)
     except subprocess.CalledProcessError as error:
         return {"failed": True, "msg": f"{' '.join(error.cmd)}: {error.stderr.strip() or error}"}
     except (OSError, ValueError) as error:
         return {"failed": True, "msg": str(error)}
+    return {"changed": changed, **({"elasticluster_warning": warning} if warning else {})}
 
 
 if __name__ == "__main__":
