@@ -10,7 +10,8 @@ from hypothesis import strategies as st
 from elasticluster._util.text import decode_file
 from elasticluster.cluster._run.inputs import read_script
 from elasticluster.config.edit.editable_file import EditableFile, save_files
-from elasticluster.exceptions import ConfigurationError
+from elasticluster.exceptions import ConfigurationError, UsageError
+from elasticluster.ssh.exclusions import IGNORE_FILE, IgnoreFiles
 
 ENCODINGS = [
     (b"", "utf-8"),
@@ -54,3 +55,15 @@ def test_job_script_keeps_its_bytes(tmp_path, encoding):
     path = tmp_path / "job.sh"
     path.write_bytes("grep привет data\r\n".encode(encoding))
     assert os.fsencode(read_script(str(path))) == "grep привет data\n".encode(encoding)
+
+
+@pytest.mark.parametrize("name", ["données.csv", "Timișoara.csv", "ω.csv", "🔑.txt"])
+def test_ignore_file_with_two_encodings_is_rejected_instead_of_matching_nothing(tmp_path, name):
+    (tmp_path / IGNORE_FILE).write_bytes("# privé\n".encode("cp1252") + f"{name}\n".encode())
+    with pytest.raises(UsageError, match="line 2: this line is in UTF-8"):
+        IgnoreFiles()(tmp_path, tmp_path / name)
+
+
+def test_only_the_utf8_line_of_a_file_with_two_encodings_counts_as_garbled():
+    decoded = decode_file("Ștefan Moroșanu\n".encode() + "José Ruiz\n".encode("cp1252"))
+    assert [*map(decoded.is_garbled, decoded.text.splitlines())] == [True, False]

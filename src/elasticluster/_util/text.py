@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import codecs
+import io
 import math
 import re
 from typing import NamedTuple
 
 CODE_PAGE = "Windows-1252"
+MIXED_ENCODINGS = "this line is in UTF-8, but others are not: correct them, and save the file as UTF-8"
 
 _ENCODINGS = {"utf_8": "UTF-8", "utf_16": "UTF-16", "cp1252": CODE_PAGE}  # in order of preference
 _FOLLOWING_BYTES = bytes(range(0x80, 0xC0)).decode("cp1252", "ignore")
@@ -28,7 +30,17 @@ class DecodedText(NamedTuple):
 
     def is_garbled(self, part: str) -> bool:
         """Return whether a part of the text was written in UTF-8, although the file as a whole was not."""
-        return self.encoding == CODE_PAGE and bool(_MISREAD_UTF8_RE.search(part))
+        if self.encoding != CODE_PAGE or part.isascii():
+            return False
+        is_utf8 = "\ufffd" not in part.encode(CODE_PAGE, "replace").decode(errors="replace")
+        return is_utf8 or bool(_MISREAD_UTF8_RE.search(part))
+
+    def find_garbled_line(self, comments: tuple[str, ...]) -> int | None:
+        """Return the number of the first garbled line that does not start with a comment character."""
+        for number, line in enumerate(io.StringIO(self.text, newline=None), start=1):
+            if self.is_garbled(line) and not line.lstrip().startswith(comments):
+                return number
+        return None
 
 
 def decode_file(data: bytes) -> DecodedText:

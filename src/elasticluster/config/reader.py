@@ -26,7 +26,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from elasticluster._util.parsing import quote
-from elasticluster._util.text import DecodedText, decode_file
+from elasticluster._util.text import MIXED_ENCODINGS, DecodedText, decode_file
 from elasticluster.config.problems import Position, Problem, build_error
 
 DEFAULT = "DEFAULT"
@@ -203,13 +203,8 @@ def decode_content(path: Path, content: bytes) -> DecodedText:
         decoded = decode_file(content)
     except UnicodeError as exc:
         raise build_error([Problem(Position(str(path)), str(exc))]) from exc
-    if decoded.is_garbled(decoded.text):
-        for number, line in enumerate(io.StringIO(decoded.text, newline=None), start=1):
-            if decoded.is_garbled(line) and not line.lstrip().startswith(("#", ";")):
-                message = (
-                    "this line is in UTF-8, but others are not: correct them, and save the file as UTF-8"
-                )
-                raise build_error([Problem(Position(str(path), number), message)])
+    if number := decoded.find_garbled_line(("#", ";")):
+        raise build_error([Problem(Position(str(path), number), MIXED_ENCODINGS)])
     return decoded
 
 

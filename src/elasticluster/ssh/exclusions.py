@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 
 from elasticluster._node.files.selection import Omissions, Rule
-from elasticluster._util.text import decode_file
+from elasticluster._util.text import MIXED_ENCODINGS, decode_file
 from elasticluster.engine.events import Listener, Notice, Warned
 from elasticluster.exceptions import UsageError
 from elasticluster.naming import format_names, printable
@@ -81,10 +81,12 @@ class IgnoreFiles:
         if directory not in self._rules:
             path = directory / IGNORE_FILE
             try:
-                text = decode_file(path.read_bytes()).text if os.path.lexists(path) else ""
+                decoded = decode_file(path.read_bytes() if os.path.lexists(path) else b"")
             except UnicodeError as error:
                 raise UsageError(f"{path}: {error}.") from error
-            lines = text.replace("\r\n", "\n").split("\n")
+            if garbled := decoded.find_garbled_line(("#",)):
+                raise UsageError(f"{path}, line {garbled}: {MIXED_ENCODINGS}.")
+            lines = decoded.text.replace("\r\n", "\n").split("\n")
             rules = (_compile(line, f"{path}, line {number}") for number, line in enumerate(lines, 1))
             self._rules[directory] = [rule for rule in rules if rule]
         return self._rules[directory]
