@@ -54,4 +54,4 @@ def test_host_with_a_revoked_or_changed_key_is_rejected(
     monkeypatch.setenv("HOME", str(tmp_path))
     with pytest.raises(InstanceError, match=problem):
         client.call(Summary, FACTS_SCRIPT)
-    assert not client.target.host_keys
+    assert (client.target.host_keys, server.logins) == ((), 0)

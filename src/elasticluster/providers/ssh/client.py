@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import shutil
 import subprocess
+import tempfile
 from dataclasses import replace
 from pathlib import Path
 from typing import TypeVar
 
 from elasticluster._node import NODE_PROGRAMS
 from elasticluster._util.hostlist import parse_host
+from elasticluster._util.openssh import quote_path
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import ReplyError, decode_reply
 from elasticluster.engine.interfaces.hosts import HostUnreachableError
@@ -86,10 +89,15 @@ class HostClient:
         known, revoked = look_up_host_keys(self.target.host, self.target.port)
         valid = tuple(key for key in known if key not in revoked)
         target = replace(self.target, host_keys=valid or known)  # without a pin, any key would be accepted
-        result = SshProber(runner).probe([target])[target.name]
+        with contextlib.ExitStack() as stack:
+            if revoked:  # so that `ssh` hangs up before it logs in
+                file = stack.enter_context(tempfile.NamedTemporaryFile("w", encoding="utf-8"))
+                print(*revoked, sep="\n", file=file, flush=True)
+                runner = stack.enter_context(Runner(settings={"RevokedHostKeys": quote_path(file.name)}))
+            result = SshProber(runner).probe([target])[target.name]
         failure = result.failure
         message = failure.message if failure else ""
-        if any(key in result.host_keys or f"host key {fingerprint(key)}" in message for key in revoked):
+        if any(f"host key {fingerprint(key)}" in message for key in revoked):
             raise InstanceError("presented a host key that known_hosts marks as revoked")
         if failure and failure.layer is Layer.HOST_KEY:
             remove = f"ssh-keygen -R '{place(target.host, target.port)}'"
