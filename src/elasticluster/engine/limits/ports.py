@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from elasticluster.model import NodeSpec, Price
 
 
+@runtime_checkable
 class PriceSource(Protocol):
     """Every cloud provider has these methods, and by default knows no prices. Inheriting is optional."""
 
