@@ -52,6 +52,7 @@ def test_host_with_a_revoked_or_changed_key_is_rejected(
     text = "\n".join([*lines, ""]).format(key=server.host_key, other=OTHER_KEY)
     (tmp_path / ".ssh/known_hosts").write_text(text)
     monkeypatch.setenv("HOME", str(tmp_path))
+    logins = server.logins
     with pytest.raises(InstanceError, match=problem):
         client.call(Summary, FACTS_SCRIPT)
-    assert (client.target.host_keys, server.logins) == ((), 0)
+    assert (client.target.host_keys, server.logins) == ((), logins)
