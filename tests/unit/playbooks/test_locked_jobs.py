@@ -2,6 +2,7 @@
 
 import itertools
 import json
+import os
 from types import SimpleNamespace
 
 import pytest
@@ -12,6 +13,7 @@ from elasticluster.playbooks.roles.common.files.locked_jobs import Job, Schedule
 from elasticluster.playbooks.roles.matlab.files import lock as matlab
 from elasticluster.playbooks.roles.pbspro.files import lock as pbs
 from elasticluster.playbooks.roles.slurm.files import lock as slurm
+from elasticluster.playbooks.roles.spark.files import lock as spark
 
 
 class Queue:
@@ -103,3 +105,22 @@ def test_only_the_active_entries_of_a_scrontab_are_disabled(monkeypatch, table, 
     monkeypatch.setattr(slurm, "output", lambda *_command, stdin, **_options: tables.append(stdin))
     assert slurm.disable_table("alan") == bool(installed)
     assert tables == installed
+
+
+@pytest.mark.requires("linux", "root")
+@pytest.mark.parametrize("is_pipe", [False, True], ids=["missing", "pipe"])
+def test_spark_driver_that_is_in_nobodys_log_is_reported(tmp_path, monkeypatch, capsys, is_pipe):
+    users = {}
+    for name in ("ada", "alan"):
+        (tmp_path / name).mkdir()
+        users[name] = SimpleNamespace(pw_name=name, pw_uid=0, pw_gid=0, pw_dir=tmp_path / name)
+    (tmp_path / "ada" / spark.LOG).write_text("Driver successfully submitted as driver-1\n")
+    if is_pipe:
+        os.mkfifo(tmp_path / "alan" / spark.LOG)
+    drivers = [{"id": f"driver-{number}", "state": "RUNNING"} for number in (1, 2)]
+    monkeypatch.setattr(spark, "pwd", SimpleNamespace(getpwnam=users.get, getpwall=users.values))
+    monkeypatch.setattr(spark, "query_master", lambda: {"url": "spark://master", "activedrivers": drivers})
+    spark.list_submissions.cache_clear()
+    spark.main(["alan"])
+    (warning,) = json.loads(capsys.readouterr().out)["elasticluster_summary"]["warnings"]
+    assert ("driver-1" in warning, "driver-2" in warning) == (False, True)

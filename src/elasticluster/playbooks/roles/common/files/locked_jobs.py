@@ -32,7 +32,9 @@ class Scheduler(NamedTuple):
     release: str
 
 
-def stop_jobs(users: Collection[str], scheduler: Scheduler, notices: Iterable[str] = ()) -> None:
+def stop_jobs(
+    users: Collection[str], scheduler: Scheduler, notices: Iterable[str] = (), warnings: Iterable[str] = ()
+) -> None:
     """Stop the users' jobs, and report them after the `notices`. Exit with an error if any job remains.
 
     Nothing is cancelled while a job is queued, which could start in its place. Commands fail for jobs that
@@ -54,7 +56,7 @@ def stop_jobs(users: Collection[str], scheduler: Scheduler, notices: Iterable[st
                 error = command(ids[start : start + BATCH_SIZE]).error or error
         stopped.update(dict.fromkeys(chosen))
     messages = [*notices, *describe(stopped, scheduler.release)]
-    report(changed=bool(messages), elasticluster_summary={"notices": messages})
+    report(changed=bool(messages), elasticluster_summary={"notices": messages, "warnings": [*warnings]})
 
 
 def format_ids(ids: list[str]) -> str:
