@@ -412,8 +412,8 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     check_others(entries, request["users"])
     taken = {*request["users"], *request["groups"], *list_groups()}
     renamed = rename_displaced(entries, cluster, {*taken, *survey.homes})
-    class_name = choose_class(entries, cluster, request.get("class", ""), people)
     assume_memberships(entries.values(), survey)
+    class_name = choose_class(entries, cluster, request.get("class", ""), people)
     matcher = Matcher({**entries}, cluster)
     known, new = matcher.match([{**person, "class": class_name} for person in people])
     if matcher.ambiguous:
@@ -423,7 +423,8 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     unmatched = [name for name in entries if name not in known and has_details(entries[name])]
     handover = Handover(entries, HOME, survey.homes, {*taken, *list_users()})
     known = handover.apply(cluster, known, new)
-    allocator = Allocator(entries, new, request, Survey(HOME, mount_points) if handover.moved else survey)
+    survey.homes = handover.homes
+    allocator = Allocator(entries, new, request, survey)
     added = dict(add(new, allocator.allocate))
     notices = [
         f"The name {person['user']} is taken, so {person.get('name') or person.get('email', 'the guest')} "
@@ -439,16 +440,21 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     warnings += [*list_home_warnings(allocator, added), *list_class_warnings(entries, added)]
     for name, entry in entries.items():
         entry["active"] = name in matcher.held
+    joined = 1 + max((entry.get("joined", 0) for entry in entries.values()), default=0)
+    entries.update({name: {"joined": joined} for name in added})
     for name, person in {**known, **added}.items():
         entries[name] = {
             "key": secrets.token_hex(8),
             "groups": {},
-            **entries.get(name, {}),
+            **entries[name],
             **select_details(person),
             "active": True,
             "cluster": cluster,
         }
-    warnings += Teams(entries, request["groups"], HOME).apply(volumes, request.get("mounts", []))
+    teams = Teams(entries, request["groups"], HOME, volumes, mount_points)
+    teams.check(survey)
+    warnings += teams.apply()
+    handover.move_homes()
     ours = [(name, entry) for name, entry in entries.items() if entry["cluster"] == cluster]
     guests = {
         label: {name: entry["uid"] for name, entry in ours if entry["active"] == is_active}

@@ -122,6 +122,7 @@ class Survey:
 
     Attributes:
         homes: everything directly in ``/home``, by name.
+        files: all that were examined.
         uids: for each regular UID, one of its files, preferably its home directory.
         gids: likewise, for GIDs.
     """
@@ -143,7 +144,8 @@ class Survey:
         trees.append(walk((file for file in self.homes.values() if is_regular(file.uid)), {*mounts}))
         below = (file for tree in trees for file in itertools.islice(tree, MAX_FILES))
         homes = sorted(self.homes.values(), key=lambda file: (not is_home(file), not file.is_directory))
-        for file in itertools.chain(homes, sorted(tops), below):
+        self.files = [*homes, *sorted(tops), *below]
+        for file in self.files:
             if is_regular(file.uid):
                 self.uids.setdefault(file.uid, file)
             if is_regular(file.gid):
