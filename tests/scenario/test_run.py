@@ -76,7 +76,7 @@ class LocalRun(Remote):
         self.cluster = SimpleNamespace(
             record=SimpleNamespace(elastic={}, autoscaler=None),
             listener=self.events.append,
-            context=lambda: SimpleNamespace(setup=None),
+            context=lambda: SimpleNamespace(setup=setup),
             load_setup=lambda: setup,
         )
         self.cluster._handle = self.cluster
