@@ -55,7 +55,7 @@ class Site:
         patch.chdir(self.home)
         patch.setattr(time, "time", lambda: self.now)
         patch.setattr(SshProber, "output", self._run_on_node)
-        patch.setattr(HostClient, "_pin_host_key", _pin_host_key)
+        patch.setattr(HostClient, "_pin_host_keys", _pin_host_keys)
         patch.setattr(MemoryProvider, "account", lambda _: "project")
         patch.setattr(MemoryProvider, "has_prices", lambda _: True)
         patch.setattr(MemoryProvider, "get_price", lambda *_: Price(hourly=2, source="list"))
@@ -163,7 +163,7 @@ class Site:
         return sample
 
 
-def _pin_host_key(client):
+def _pin_host_keys(client, _runner):
     client.target = replace(client.target, host_keys=("ssh-ed25519 AAAA",))
 
 
