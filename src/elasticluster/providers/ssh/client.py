@@ -92,7 +92,8 @@ class HostClient:
         with contextlib.ExitStack() as stack:
             if revoked:  # so that `ssh` hangs up before it logs in
                 file = stack.enter_context(tempfile.NamedTemporaryFile("w", encoding="utf-8"))
-                print(*revoked, sep="\n", file=file, flush=True)
+                file.writelines(f"{key}\n" for key in revoked)
+                file.flush()
                 runner = stack.enter_context(Runner(settings={"RevokedHostKeys": quote_path(file.name)}))
             result = SshProber(runner).probe([target])[target.name]
         failure = result.failure

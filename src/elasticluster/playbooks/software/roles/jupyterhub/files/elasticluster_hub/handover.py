@@ -74,7 +74,7 @@ class JupyterHub(app.JupyterHub):  # type: ignore[misc]
             if time.monotonic() > deadline:
                 sys.exit("The old proxy has not exited.")
             await asyncio.sleep(0.05)
-        self.proxy.command = [*self.proxy.command, f"--default-target={self.hub.url.removesuffix('/hub/')}"]
+        self.proxy.command = [*self.proxy.command, f"--default-target={self.hub.url.rsplit('/hub/', 1)[0]}"]
         await self.proxy.start()
         await self.proxy.get_all_routes()
 
