@@ -109,10 +109,10 @@ def test_host_in_the_same_subnet_reaches_unauthenticated_ports_only_while_it_is_
         ]
 
     user.ok("start", "lab", "--yes")
-    assert list_open_ports(worker, head) == [["22", "7000"]]
+    wait_for(lambda: list_open_ports(worker, head) == [["22", "7000"]])  # the server takes a moment to listen
     assert list_open_ports(neighbor, head, worker) == [["22"]] * 2
     user.ok("resize", "lab", "--add", "1:compute", "--yes")
-    assert list_open_ports(neighbor, head, worker) == [["22", "7000"]] * 2
+    wait_for(lambda: list_open_ports(neighbor, head, worker) == [["22", "7000"]] * 2)
     user.ok("remove-node", "--yes", "lab", "compute002")
     assert list_open_ports(neighbor, head, worker) == [["22"]] * 2
     user.ok("stop", "--yes", "lab")
