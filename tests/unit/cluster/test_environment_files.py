@@ -60,20 +60,24 @@ def test_invalid_requirement_names_its_line(tmp_path, line, problem):
         read(tmp_path, f"a\n\n{line}")
 
 
+@pytest.mark.parametrize("table", ["dependencies", "[dependency-groups]\nMy_Tools"])
 @pytest.mark.parametrize(
     ("dependency", "is_outdated"),
     [
-        ("A_b >= 1.0", False),
+        ("A_b[X_y] >= 1.0", False),
         ("a-b>=2", True),
+        ("a-b[other]>=1", True),
         ("new", True),
+        ("new; os_name=='posix'", True),
         ("own>=3", False),
-        ("b; os_name=='x'", False),
+        ("my-app[extra]", False),
     ],
 )
-def test_lock_must_have_the_projects_current_dependencies(tmp_path, dependency, is_outdated):
-    (tmp_path / "pyproject.toml").write_text(f'[project]\nname = "My_App"\ndependencies = ["{dependency}"]')
-    required = [{"name": "a-b", "specifier": ">=1"}, {"name": "own", "editable": "../own"}]
-    lock = {"package": [{"name": "my-app", "metadata": {"requires-dist": required}}]}
+def test_lock_must_have_the_projects_current_dependencies(tmp_path, table, dependency, is_outdated):
+    (tmp_path / "pyproject.toml").write_text(f'[project]\nname = "My_App"\n{table} = ["{dependency}"]')
+    required = [{"name": "a-b", "extras": ["x-y"], "specifier": ">=1"}, {"name": "own", "editable": "../own"}]
+    metadata = {"requires-dev": {"my-tools": required}} if "groups" in table else {"requires-dist": required}
+    lock = {"package": [{"name": "my-app", "metadata": metadata}]}
     with pytest.raises(ConfigurationError, match="uv lock") if is_outdated else contextlib.nullcontext():
         files._reject_outdated_lock(tmp_path / "uv.lock", lock)
 

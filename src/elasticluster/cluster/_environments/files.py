@@ -9,7 +9,7 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 from itertools import count, islice
@@ -190,26 +190,38 @@ def _find_project_name(path: Path) -> str:
     return str(project.get("name", path.name))
 
 
+def _is_locked(wanted: Requirement, locked: Iterable[Mapping[str, Any]]) -> bool:
+    extras = {canonicalize_name(extra) for extra in wanted.extras}
+    return any(
+        _LOCK_SOURCES & item.keys() or SpecifierSet(item.get("specifier", "")) == wanted.specifier
+        for item in locked
+        if item.get("name") == canonicalize_name(wanted.name) and extras <= {*item.get("extras", ())}
+    )
+
+
 def _reject_outdated_lock(path: Path, lock: Mapping[str, Any]) -> None:
     """Compare the project's dependencies with those that were locked. `uv lock --check` needs the index."""
-    settings = path.with_name("pyproject.toml")
-    project = indexes.read_toml(settings).get("project", {}) if settings.exists() else {}
+    file = path.with_name("pyproject.toml")
+    settings = indexes.read_toml(file) if file.exists() else {}
+    project = settings.get("project", {})
     name = canonicalize_name(project.get("name", ""))
-    own = (package for package in lock.get("package", ()) if package.get("name") == name)
-    locked = [item for package in own for item in package.get("metadata", {}).get("requires-dist", ())]
-    for text in project.get("dependencies", ()):
-        with contextlib.suppress(InvalidRequirement, InvalidSpecifier):  # uv accepts a little more
-            wanted = Requirement(text)
-            is_locked = any(
-                _LOCK_SOURCES & item.keys() or SpecifierSet(item.get("specifier", "")) == wanted.specifier
-                for item in locked
-                if item.get("name") == canonicalize_name(wanted.name)
-            )
-            if not (is_locked or wanted.marker):
-                raise ConfigurationError(
-                    f"{path} is out of date: {settings.name} now requires {wanted.name}{wanted.specifier}.",
-                    hint="Run `uv lock`, and repeat the command.",
-                )
+    own = [package.get("metadata", {}) for package in lock.get("package", ()) if package.get("name") == name]
+    metadata = own[0] if own else {}
+    groups = metadata.get("requires-dev", lock.get("manifest", {}).get("dependency-groups", {}))
+    lists = [(project.get("dependencies", ()), metadata.get("requires-dist", ()))]
+    for group, entries in settings.get("dependency-groups", {}).items():
+        requirements = [entry for entry in entries if isinstance(entry, str)]  # the others include a group
+        lists.append((requirements, groups.get(canonicalize_name(group), ())))
+    for requirements, locked in lists:
+        for text in requirements:
+            with contextlib.suppress(InvalidRequirement, InvalidSpecifier):  # uv accepts a little more
+                wanted = Requirement(text)
+                if canonicalize_name(wanted.name) != name and not _is_locked(wanted, locked):
+                    wanted.url = None  # it may contain a password
+                    raise ConfigurationError(
+                        f"{path} is out of date: {file.name} now requires {wanted}.",
+                        hint="Run `uv lock`, and repeat the command.",
+                    )
 
 
 def _read_lock(path: Path, python: str) -> Source:
