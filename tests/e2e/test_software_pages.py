@@ -19,6 +19,7 @@ pytestmark = [pytest.mark.e2e, pytest.mark.full, pytest.mark.ordered, pytest.mar
 HUB = "frontend_var_jupyterhub"
 SETTINGS = [
     *("compute_nodes_max=1", "global_var_common_users={grace: 2001}", f"{HUB}_teachers=grace"),
+    f"{HUB}_teacher_visits=yes",
     f"{HUB}_profiles={{whole: --exclusive --time=1:00:00, short: --time=1}}",
 ]
 NEW_PASSWORD = "analytical engine"  # noqa: S105 - a student chooses it
@@ -306,7 +307,7 @@ def test_account_with_sudo_is_refused_and_the_advice_gives_a_teachers_account(co
     consent = teacher.request("GET", "/user/alan/lab")
     form = {"scopes": re.findall(r'name="scopes"[^>]*value="([^"]*)"', consent.text)}
     teacher.request("POST", consent.url.removeprefix(teacher.url), data=form).raise_for_status()
-    course.run("config", "set", course.name, f"{HUB}_teacher_visits=no")
+    course.run("config", "unset", course.name, f"{HUB}_teacher_visits")
 
     window.log_in("debian")
     window.check_page("may use sudo", "sudo")

@@ -75,7 +75,6 @@ def test_a_project_gets_paths_that_survive_a_clone(world, monkeypatch):
 def test_new_class_gets_a_teacher_without_sudo(world, options, teacher, users):
     output, settings = init(world, f"--system classroom {options}")
     assert settings["frontend_var_jupyterhub_teachers"] == teacher
-    assert settings["frontend_var_jupyterhub_teacher_visits"] == "no"
     assert settings["global_var_common_users"] == users
     assert f"handout lab {teacher}\n" in output
     assert "WARNING" not in output

@@ -13,7 +13,6 @@ from elasticluster.setup.accounts import read_gids, read_guest_names, read_users
 
 HUB = "jupyterhub"
 TEACHERS = "jupyterhub_teachers"
-VISITS = "jupyterhub_teacher_visits"
 _USERS = f"{GLOBAL}_var_common_users"
 _NAME = "teacher"
 _FIRST_UID = 2000
@@ -39,5 +38,4 @@ def plan_teacher(
         key: ListType(Shape.DICTIONARY).change(settings.get(key), Assignment(key, f"{name}: {uid}", "+="))
         for key in sorted(keys)  # a kind's own value replaces the global one
     }
-    visits = {} if VISITS in variables else {f"frontend_var_{VISITS}": "no"}  # the user must choose that risk
-    return name, {**users, f"frontend_var_{TEACHERS}": name, **visits}
+    return name, {**users, f"frontend_var_{TEACHERS}": name}

@@ -233,7 +233,7 @@ values:
   jupyterhub_oidc_trust_email: =no jupyterhub_oidc_issuer=https://login.example.org jupyterhub_oidc_client_id=hub jupyterhub_oidc_client_secret=- jupyterhub_domain=hub.example.org common_guests=roster.csv
   jupyterhub_packages: +=numpy
   jupyterhub_profiles: '+="long: --time=2:00:00"'
-  jupyterhub_teacher_visits: =no
+  jupyterhub_teacher_visits: =yes
   jupyterhub_teachers: '+=tina common_users+="tina: 2001"'
   matlab_conf: '+="JOB_MANAGER_MAXIMUM_MEMORY: 2048m"'
   matlab_job_manager: =physics

@@ -15,7 +15,7 @@ from elasticluster._util.config_files import expand_path
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.setting_names import spell
 from elasticluster.config.assignments import Assignment
-from elasticluster.config.classes import HUB, TEACHERS, VISITS, plan_teacher
+from elasticluster.config.classes import HUB, TEACHERS, plan_teacher
 from elasticluster.config.configuration import Configuration
 from elasticluster.config.default import read_bundled
 from elasticluster.config.layout import Layout, check_kind_exists
@@ -67,7 +67,6 @@ _KEY_COMMENTS = {
     "pause_when_idle": "auto, never, or the idle time after which the nodes power off, such as 2h.",
     "hosts": "Nodes take these hosts in order.",
     f"frontend_var_{TEACHERS}": "They can start and stop the students' servers.",
-    f"frontend_var_{VISITS}": "If yes, they can open them too, and give a student's page their rights.",
 }
 
 

@@ -4,7 +4,7 @@ jupyterhub_index_url: ""
 jupyterhub_default_kernel: hub
 jupyterhub_idle_minutes: 0
 jupyterhub_teachers: []
-jupyterhub_teacher_visits: true
+jupyterhub_teacher_visits: false
 jupyterhub_profiles: {}
 jupyterhub_oidc_issuer: ""
 jupyterhub_oidc_client_id: ""

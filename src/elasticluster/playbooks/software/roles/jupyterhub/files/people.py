@@ -59,7 +59,7 @@ def assign_groups(
     }
 
 
-def list_creation_commands(request: Mapping[str, Any], *, is_first: bool) -> list[str]:
+def list_creation_commands(request: Mapping[str, Any]) -> list[str]:
     """Return the commands that create a teacher's account with an unused name and UID."""
     accounts, cluster = pwd.getpwall(), request["name"]
     names, uids = {user.pw_name for user in accounts}, {user.pw_uid for user in accounts}
@@ -68,9 +68,8 @@ def list_creation_commands(request: Mapping[str, Any], *, is_first: bool) -> lis
     uid = next(uid for uid in itertools.count(FIRST_UID) if uid not in uids)
     user = f"common_users+={name}: {uid}"
     teacher = f"{request['kind']}.jupyterhub_teachers+={name}"
-    visits = [f"{request['kind']}.jupyterhub_teacher_visits=no"] if is_first else []  # the user must opt in
     return [
-        shlex.join(["elasticluster", "config", "set", request["template"], user, teacher, *visits]),
+        shlex.join(["elasticluster", "config", "set", request["template"], user, teacher]),
         shlex.join(["elasticluster", "setup", cluster]),
         shlex.join(["elasticluster", "handout", cluster, name]),
     ]
@@ -78,7 +77,7 @@ def list_creation_commands(request: Mapping[str, Any], *, is_first: bool) -> lis
 
 def build_advice(request: Mapping[str, Any], teachers: Sequence[str]) -> list[str]:
     """Return the paragraphs that tell a refused user how to get a teacher's account."""
-    creation = " && ".join(list_creation_commands(request, is_first=not teachers))
+    creation = " && ".join(list_creation_commands(request))
     if not teachers:
         return ["Log in with a teacher's account instead. To create one, run:", creation]
     return [

@@ -27,13 +27,11 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Users without C(sudo) who may list, open and stop the guests' notebook servers, by name or by their address in the roster.
+        description: Users without C(sudo) who may list, start and stop the guests' notebook servers, by name or by their address in the roster.
       jupyterhub_teacher_visits:
         type: bool
-        default: true
-        description: >-
-          Whether teachers may open the students' servers, where a student's page runs with the teacher's rights.
-          C(init) turns this off when it adds a teacher.
+        default: false
+        description: Whether teachers may open the students' servers, where a student's page runs with the teacher's rights.
       jupyterhub_profiles:
         type: dict
         default: {}
