@@ -112,8 +112,8 @@ def suggest_larger_cluster(node: str) -> str:
     """Return the advice for a request that exceeds the workers, of which `node` is the largest."""
     kind = get_kind(node)
     return (
-        f"Request less, or get larger workers with {suggest_setting(f'{kind}.flavor=FLAVOR')}, "
-        f"or more of them with {suggest_setting(f'{kind}_nodes=NUMBER')}."
+        f"Request less, or get larger workers with {suggest_setting(f'{kind}.flavor=FLAVOR')}. "
+        f"If the job can span several workers, add some with {suggest_setting(f'{kind}_nodes=NUMBER')}."
     )
 
 
