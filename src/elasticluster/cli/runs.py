@@ -92,7 +92,11 @@ def list_failures(command: Command, run: RunStatus) -> Iterator[str]:
 
 
 def suggest_steps(command: Command, run: RunStatus) -> Iterator[str]:
-    if not run.has_ended:
+    from elasticluster.cluster._jobs.survey import PAUSED
+
+    if (run.state, run.reason) == ("unknown", PAUSED):
+        yield f"To power its cluster on: {command.line('resume', run.cluster)}"
+    elif not run.has_ended:
         yield f"To watch its output: {command.line('logs', run.name, '--follow')}"
     if not run.is_fetched:
         action = "fetch its results" if run.has_ended else "wait for it, and fetch its results"

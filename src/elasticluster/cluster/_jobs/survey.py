@@ -16,6 +16,7 @@ from elasticluster.model import RunRecord
 
 State: TypeAlias = Literal["starting", "queued", "running", "succeeded", "failed", "cancelled", "unknown"]
 
+PAUSED = "the cluster is paused"
 _TIMEOUT = 20  # seconds
 
 
@@ -73,7 +74,7 @@ class RunStatus:
 def survey_runs(cluster: Owner, runs: Sequence[RunRecord], *, obstacle: str = "") -> list[RunStatus]:
     """Return the status of each run, with one request. With an `obstacle`, the master is not asked."""
     submitted = {run.name: run.id for run in runs if run.phase not in ("start", "upload")}
-    obstacle = "the cluster is paused" if cluster.record.paused else obstacle
+    obstacle = PAUSED if cluster.record.paused else obstacle
     found: dict[str, Surveyed] = {}
     if submitted and not obstacle:
         try:
