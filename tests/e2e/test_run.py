@@ -286,7 +286,7 @@ def test_linked_results_are_fetched_or_keep_the_cluster(user, engine):
         "ln -s ~/big ~/project/run1; ln -s ~/project out; ln -s /scratch/x fast; ln -s /tmp/c small",
     )
     done = user.run("run", "test", script, "--results", "results")
-    assert (done.returncode, Path("results/out/run1/result").read_text()) == (0, "a\n"), done.stderr
+    assert (done.returncode, Path("results/out/run1/result").read_text()) == (255, "a\n"), done.stderr
     (name,) = open_repository(user).store.names()
     follow(
         user,

@@ -205,7 +205,7 @@ def test_fetch_returns_only_matching_files_with_the_targets_of_their_links(world
 @pytest.mark.parametrize("target", ["a", "--on a"])
 @pytest.mark.parametrize(
     ("ending", "pattern", "code", "warning"),
-    [("", "reslts", 0, "`--fetch reslts` selects no result"), ("exit 3", "*.csv", 3, "The run failed")],
+    [("", "reslts", 255, "`--fetch reslts` selects no result"), ("exit 3", "*.csv", 3, "The run failed")],
 )
 def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, pattern, code, warning):
     Path("job.sh").write_text(PIPELINE + ending)
@@ -229,7 +229,8 @@ def test_fetch_looks_behind_a_linked_directory_and_resolves_the_links_in_it(worl
 @pytest.mark.parametrize("pattern", ["!*.txt", "results/**"])
 def test_files_are_kept_if_negations_or_broken_links_leave_no_result(world, pattern):
     Path("job.sh").write_text("echo 1 >a.txt; mkdir results; ln -s absent results/b.txt\n")
-    assert "selects no result" in world.ok(f"run a job.sh --fetch '{pattern}'")
+    result = world.run(f"run a job.sh --fetch '{pattern}'")
+    assert (result.code, "selects no result" in result.output) == (255, True)
     assert [record.paused for record in world.records().values()] == [True]
 
 

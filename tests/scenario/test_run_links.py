@@ -96,7 +96,7 @@ def read_warnings(cluster):
 def test_result_on_a_workers_own_disk_keeps_the_cluster_running(world, worker):
     result = world.run("run a job.sh --results out")
     (record,) = world.records().values()
-    assert (result.code, record.paused, record.limits.pause_when_idle) == (0, False, 1800), result.output
+    assert (result.code, record.paused, record.limits.pause_when_idle) == (255, False, 1800), result.output
     assert "broken links" not in result.output
     assert f"--node compute001 {record.name}:{worker.mount}/result" in result.find_command("cp")
     assert f"{worker.mount}/result" in world.ok(f"stop --dry-run {record.name}")
@@ -106,13 +106,14 @@ def test_result_on_a_workers_own_disk_keeps_the_cluster_running(world, worker):
 def test_dangling_link_keeps_the_cluster_only_if_a_node_cannot_be_asked(world, worker, answers):
     worker.answers = answers
     Path("job.sh").write_text(f"ln -s {worker.mount}/absent out\n")
-    assert ("broken links" in world.ok("run a job.sh --results out")) == answers
+    result = world.run("run a job.sh --results out")
+    assert (result.code, "broken links" in result.output) == (0 if answers else 255, answers)
     assert bool(world.records()) != answers
 
 
 def test_worker_is_kept_until_the_results_of_a_run_have_been_moved(world, worker):
     world.ok("start a")
-    world.ok("run --on a job.sh")
+    assert world.run("run --on a job.sh").code == 255
     assert world.run("remove-node --yes a compute001").code == 1
     (worker.disk / "result").unlink()
     world.ok("remove-node --yes a compute001")

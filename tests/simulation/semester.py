@@ -527,7 +527,7 @@ class Semester(LongLived, Sequence):
         has_failed_job = script.behavior == "retry_job" and "--allow-failed-jobs" not in options
         assert step.result.code or not has_failed_job, "a run succeeds although a follow-on job has failed"
         is_clean = step.result.code == 0 and self.is_reliable and script.behavior in harmless
-        is_clean &= "--fetch misspelled" not in options
+        assert step.result.code or "--fetch misspelled" not in options, "a run succeeds without its results"
         self.end_faults()
         for name in self.list_temporary_clusters():
             assert not is_clean, "a successful run keeps its cluster"

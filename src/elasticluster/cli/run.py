@@ -44,7 +44,7 @@ class RunJob(Command):
         "Submit a command or a script, show its output, wait for any jobs that it submits, and fetch the "
         "files that they created or changed. With TEMPLATE, a cluster is started for the run, and destroyed "
         "afterward. Ctrl-C cancels the jobs; closing the terminal detaches. The exit code is the script's, "
-        f"or {_FAILED} if a job that it submitted or ElastiCluster fails.\n\n"
+        f"or {_FAILED} if a job that it submitted fails, results are missing, or ElastiCluster fails.\n\n"
         "A run with a --name or with failed tasks is kept for --rerun. Give its name to `status` to see "
         "its tasks, to `logs` to read its output, to `cp` as NAME:PATH to fetch a file, and to `stop` to "
         "cancel it or, once it has ended, to delete it."
@@ -281,7 +281,7 @@ class RunJob(Command):
         if result.directory.is_dir():
             _say(f"Results: {result.directory}")
         if result.error:
-            _say(f"Error: The job did not complete: {result.error}")
+            _say(f"Error: The run did not complete: {result.error}")
         else:
             _say(f"The job exited with code {result.exit_code}.")
         if (result.exit_code or result.warnings) and (next_steps := run.describe_next_steps()):
@@ -353,7 +353,9 @@ def _print_failures(failures: Sequence[str], report: Report | None, log: Path | 
 
 def _reject_usage(parser: Any, message: str) -> NoReturn:
     parser.print_usage(sys.stderr)
-    say(f"{parser.prog}: error: {message}\nA command, or the script's own arguments, go after `--`.")
+    problem, *guesses = message.splitlines()  # a forgotten `--` is likelier than any guess
+    say(f"{parser.prog}: error: {problem}")
+    say("\n".join(["A command, or the script's own arguments, go after `--`.", *guesses]))
     raise SystemExit(_FAILED)
 
 

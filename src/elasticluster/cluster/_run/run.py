@@ -65,7 +65,7 @@ class RunResult:
 
     Attributes:
         exit_code: that of the script, or of an array's first failed task. It is 255 if there is none, or if
-            the script has succeeded but a follow-on job has not.
+            the script has succeeded, but a follow-on job has failed or results were not fetched.
         error: why the work was not completed, or empty.
         directory: where the results are. It is created only if there are any.
         warnings: one message for each job that ran outside the working directory, each follow-on job that
@@ -549,7 +549,11 @@ class Run:
             with self._cleanup.protect_on(ElastiClusterError):
                 digest, doubts = self._cleanup.fetch("was cancelled" if follower.was_cancelled else ending)
             is_stopped = outcome.error == CANCELLED and not (self._has_cancelled or state.record.owns_cluster)
-            if (self._report_tasks(follower, outcome) or is_stopped) and not doubts:
+            is_stranded = state.record.owns_cluster and any(follower.outside or ())
+            is_worth_keeping = self._report_tasks(follower, outcome) or is_stopped
+            if (doubts or is_stranded) and not (ending or follower.was_cancelled):
+                outcome = replace(outcome, exit_code=FAILED, error="its results were not all fetched")
+            elif is_worth_keeping and not doubts:
                 doubts = ["The run has not succeeded, so its directory is kept for another attempt."]
             outcome = replace(outcome, warnings=[*outcome.warnings, *doubts])
             state.save(phase="clean", **asdict(outcome), fetched=digest)
