@@ -107,7 +107,7 @@ def test_mac_packages_are_named_and_linux_dependencies_added(project, index, nod
     assert "macosx_11_0_arm64" in built.left_out["metal"]
     assert node.evaluate(built, "torch.version") == node.evaluate(built, "driver.version") == "1"
 
-    environment = Environment(node="", python="", variables={}, left_out=built.left_out)
+    environment = Environment(python="", variables={}, left_out=built.left_out)
     assert built.left_out["metal"] in environment.explain("metal.gpu")
     assert environment.explain("torch") == ""
     with pytest.raises(ClusterError, match="cannot install metal"):

@@ -161,7 +161,6 @@ _TITLES = {
     Phase.RELEASE: "Deleting the cluster's remaining resources",
 }
 _FAILURE_STATUSES = (TaskStatus.FAILED, TaskStatus.UNREACHABLE)
-_TRANSFER_EVENTS_PER_LINE = 10
 
 
 def title(event: PhaseStarted) -> str:

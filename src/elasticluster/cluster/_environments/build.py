@@ -49,13 +49,11 @@ class Environment:
     """A Python environment in the login user's home directory.
 
     Attributes:
-        node: where it was built.
         python: the interpreter's path.
         variables: what a process needs in its environment, besides :attr:`bin` at the start of ``PATH``.
         left_out: why each missing package could not be installed.
     """
 
-    node: str
     python: str
     variables: Mapping[str, str]
     left_out: Mapping[str, str]
@@ -129,7 +127,6 @@ def build_environment(
     if left_out:
         cluster.listener(Warned(_describe_left_out(left_out)))
     return Environment(
-        node=node.name,
         python=f"{built.directory}/bin/python",
         variables={"VIRTUAL_ENV": built.directory}
         | ({"PYTHONPATH": ":".join(built.modules)} if built.modules else {}),

@@ -68,7 +68,7 @@ class Link:
         self.session: Session | None = None
         self.optional = self.located = self.copied = False
         self.patient = True
-        self._store, self._name, self._tell, self._end_children = store, name, tell, end_children
+        self._store, self._tell, self._end_children = store, tell, end_children
         self._mirror: ClusterRecord | None = None
         self._remote_name = name
 

@@ -93,7 +93,6 @@ class Chooser:
         selected = set(limit)
         self._nodes = [node for node in get_active_nodes(job) if not selected or node.name in selected]
         self._workers: list[NodeRecord] = []
-        self._reasons: dict[str, list[str]] = defaultdict(list)
 
     def has_candidates(self) -> bool:
         """Apply the rules that need no connection. If this returns True, call :meth:`probe` next."""
