@@ -39,23 +39,14 @@ Flag: TypeAlias = Annotated[bool, "any value"]
 
 
 class ReplyError(ReadinessError):
-    """A node's reply is invalid, so its answer is unknown.
-
-    Attributes:
-        problem: what is wrong with it, without naming the node or the request.
-    """
-
-    def __init__(self, message: str, *, hint: str = "", problem: str = "") -> None:
-        super().__init__(message, hint=hint)
-        self.problem = problem
+    """A node's reply is invalid, so its answer is unknown."""
 
 
 def reject_reply(problem: str, *, node: str, request: str) -> ReplyError:
     """Return the error for an invalid reply. `request` completes "an invalid reply to …"."""
     if len(problem) > _MAX_PROBLEM:
         problem = f"{problem[: _MAX_PROBLEM // 2]}…{problem[-_MAX_PROBLEM // 2 :]}"
-    problem = printable(problem)
-    return ReplyError(f"{node} sent an invalid reply to {request}: {problem}", problem=problem)
+    return ReplyError(f"{node} sent an invalid reply to {request}: {printable(problem)}")
 
 
 def decode_reply(kind: type[T], data: str | bytes, *, node: str, request: str, limit: int = MAX_SIZE) -> T:

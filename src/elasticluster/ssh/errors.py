@@ -46,10 +46,7 @@ class RemoteError(ReadinessError):
     Attributes:
         node: the node's name.
         reason: what happened, as one printable line that does not name the node.
-        started: whether the command may have started. If not, it is safe to repeat.
     """
-
-    started = True
 
     def __init__(self, node: str, reason: str) -> None:
         self.node, self.reason = node, printable(reason[-_MAX_REASON:])
@@ -60,9 +57,7 @@ class RemoteError(ReadinessError):
 
 
 class UnreachableError(RemoteError):
-    """There is no connection to the node. `layer` is the step that failed."""
-
-    started = False
+    """There is no connection to the node, so the command has not started. `layer` is the step that failed."""
 
     def __init__(self, node: str, reason: str, layer: Layer = Layer.REFUSED, evidence: str = "") -> None:
         super().__init__(node, reason)

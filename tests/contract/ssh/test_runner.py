@@ -115,9 +115,8 @@ def test_login_shell_that_exits_early_is_not_taken_for_an_empty_reply(start_serv
 
 
 def test_endless_output_exceeds_the_size_limit(runner, target):
-    with pytest.raises(ReplyTooLargeError, match="100,000") as caught:
+    with pytest.raises(ReplyTooLargeError, match="100,000"):
         runner.run(target, "yes", timeout=60, limit=100_000)
-    assert caught.value.started
 
 
 def test_steady_output_does_not_extend_a_deadline_and_stderr_is_bounded(runner, target):
@@ -171,7 +170,7 @@ def fail_to_connect(runner, target):
     with pytest.raises(UnreachableError) as caught:
         runner.output(target, "true", 60)
     error = pickle.loads(pickle.dumps(caught.value))  # noqa: S301 - as in a process pool
-    assert (error.started, error.message) == (False, caught.value.message)
+    assert error.message == caught.value.message
     return error.layer, error.reason
 
 
@@ -237,9 +236,8 @@ def test_many_nodes_need_few_files_and_processes(runner, target, monkeypatch):
 
 def test_command_that_loses_its_connection_is_not_repeated(runner, target, tmp_path):
     find_sshd(runner, target)
-    with pytest.raises(ConnectionLostError) as caught:
+    with pytest.raises(ConnectionLostError):
         runner.output(target, f"echo ran >>{tmp_path}/log; kill -9 $PPID", 60)
-    assert caught.value.started
     assert runner.output(target, f"cat {tmp_path}/log", 60) == "ran\n"
 
 
