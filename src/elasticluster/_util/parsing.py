@@ -2,6 +2,7 @@
 
 import math
 import re
+import time
 
 _TRUE, _FALSE = ("true", "yes", "on", "1"), ("false", "no", "off", "0")
 _INTEGER_RE = re.compile(r"[+-]?[0-9]{1,18}")  # stricter than int(), which accepts 6_00
@@ -68,6 +69,10 @@ def format_duration(seconds: float) -> str:
         count, rest = divmod(rest, unit)
         text += f"{count}{name}" if count else ""
     return text or "0s"
+
+
+def format_time(seconds: float) -> str:
+    return time.strftime("%Y-%m-%d %H:%M %Z", time.localtime(seconds))
 
 
 def quote(text: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from elasticluster._util.parsing import format_time
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.render import format_table
 from elasticluster.exceptions import ClusterNotFound
@@ -38,12 +39,7 @@ class BackUp(_BackupCommand):
         )
 
     def execute(self) -> int:
-        from elasticluster.cluster._access.backups import (
-            describe_origin,
-            find_failure,
-            flag_incomplete,
-            format_time,
-        )
+        from elasticluster.cluster._access.backups import describe_origin, find_failure, flag_incomplete
         from elasticluster.cluster._core.handle import Handle
 
         cluster = self._load_for_list() if self.params.list else self.connect()
@@ -181,8 +177,6 @@ def _print_backup(status: BackupStatus) -> None:
 
 
 def describe_last_backup(status: BackupStatus) -> str:
-    from elasticluster.cluster._access.backups import format_time
-
     if status.unknown:
         return f"unknown ({status.unknown})"
     last = format_time(status.last_success) if status.last_success else "none yet"

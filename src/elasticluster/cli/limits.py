@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.hints import suggest_raising
 from elasticluster._util.money import format_amount
-from elasticluster._util.parsing import format_duration
+from elasticluster._util.parsing import format_duration, format_time
 from elasticluster.cli.command import Command, say
 from elasticluster.model import ClusterRecord
 
@@ -136,5 +136,5 @@ def _list_sources(cost: Cost) -> list[str]:
 def _format_deadline(deadline: float) -> str:
     seconds = deadline - time.time()
     distance = format_duration(round(abs(seconds) / 60) * 60 or abs(seconds))
-    date = time.strftime("%Y-%m-%d %H:%M %Z", time.localtime(deadline))
+    date = format_time(deadline)
     return f"{date} (in {distance})" if seconds > 0 else f"{date} ({distance} ago)"

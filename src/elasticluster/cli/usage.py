@@ -9,7 +9,7 @@ from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.money import format_amount
-from elasticluster._util.parsing import format_duration
+from elasticluster._util.parsing import format_duration, format_time
 from elasticluster.cli.command import Command, say
 from elasticluster.cli.data import print_json
 from elasticluster.cli.render import format_table
@@ -129,8 +129,6 @@ def _format_cell(key: str, value: object) -> object:
 
 
 def _format_cluster(usage: Usage, *, jobs: bool) -> str:
-    from elasticluster.cluster._usage.report import format_time
-
     facts = [
         ("Cluster", f"{usage.selector} ({usage.state})"),
         ("Created", usage.created and format_time(usage.created)),

@@ -6,14 +6,13 @@ import contextlib
 import json
 import os
 import re
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
 from elasticluster._node.backup.repository import PROGRESS
 from elasticluster._util.hints import CommandLine
-from elasticluster._util.parsing import quote
+from elasticluster._util.parsing import format_time, quote
 from elasticluster._util.replies import Line, decode_reply
 from elasticluster.cluster._access.reach import use_node
 from elasticluster.cluster._core.handle import Handle
@@ -234,10 +233,6 @@ def _select(name: str, backups: Sequence[Backup], wanted: str | None) -> list[st
             hint=f"Choose one with `--from ID`. To list all of them: {listing}",
         )
     return [backup.id for backup in backups]
-
-
-def format_time(seconds: float) -> str:
-    return time.strftime("%Y-%m-%d %H:%M %Z", time.localtime(seconds))
 
 
 def flag_incomplete(backup: Backup) -> str:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from elasticluster._util.money import format_amount
+from elasticluster._util.parsing import format_time
 from elasticluster.cluster._history.jobs import Query, SavedJobs, load_jobs
 from elasticluster.cluster._usage.collect import Collector, call_with_timeout, describe_error
 from elasticluster.cluster._usage.runs import find_runs
@@ -222,7 +223,3 @@ def _count_jobs(runs: Sequence[Job]) -> int:
         elif previous.state != "requeued":
             count += (job.submitted or 0) > (previous.ended or previous.submitted or 0) + _REQUEUE_DELAY
     return count
-
-
-def format_time(seconds: float) -> str:
-    return time.strftime("%Y-%m-%d %H:%M %Z", time.localtime(seconds))
