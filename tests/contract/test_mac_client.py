@@ -50,7 +50,6 @@ def store(repository, name):
         ("subprocess.run('rm --force file', shell=True)", "rm --force file"),
         ("subprocess.run(['rm', 'file', '-f'])", "rm file -f"),
         ("subprocess.run(['/bin/date', '-d', 'now'])", "/bin/date"),
-        ("subprocess.run(['rsync', '--info=progress2'])", "rsync --info=progress2"),
         (f"subprocess.run(['ssh', '-o', 'ControlPath={'s' * 87}', '-V'])", "s" * 87),
         (f"socket.socket(socket.AF_UNIX).bind('{'s' * 104}')", "s" * 104),
     ],

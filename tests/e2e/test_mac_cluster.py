@@ -64,7 +64,7 @@ def test_nodes_get_the_fuse_device_that_the_mac_lacks(mac):
     assert (result.returncode == 0) is os.path.exists("/dev/fuse")  # noqa: PTH110
 
 
-def test_cp_works_without_gnu_rsync_and_rejects_colliding_names(mac, volume):
+def test_cp_copies_both_ways_and_rejects_colliding_names(mac, volume):
     mac.ok("cp", "data", "slurm:")
     mac.ok("cp", "slurm:data", str(volume))
     assert (volume / "data/input").read_text() == "input\n"

@@ -2,7 +2,7 @@
 
 No other client module may name a Linux-only path or test the platform. Three more differences need no
 branch: socket paths are always short (:mod:`.socket_directory`), file systems are probed for names that they
-treat as one, and optional programs such as ``systemctl`` and ``rsync`` are probed before use.
+treat as one, and optional programs such as ``systemctl`` are probed before use.
 """
 
 from __future__ import annotations

@@ -111,7 +111,7 @@ def build_ssh_options(
     given: Sequence[str] = (),
     program: str = "ssh",
 ) -> list[str]:
-    """Return an ``ssh`` or ``sftp`` command line up to the destination, as programs such as rsync take it."""
+    """Return an ``ssh`` or ``sftp`` command line up to the destination."""
     return [program, *connection_options(target, known_hosts, extra_settings, given)]
 
 

@@ -1,6 +1,6 @@
 """A simulated Mac: this host, with what sets macOS apart for a client.
 
-It has no /proc, machine ID file, systemd or Linux-only functions, but BSD's options, openrsync, short socket
+It has no /proc, machine ID file, systemd or Linux-only functions, but BSD's options, short socket
 paths, 256 file descriptors and macOS's locale names. The kernel, Python and OpenSSH are still this host's.
 """
 

@@ -49,10 +49,6 @@ for word; do
 done
 exec {program} "$@"
 """
-_OPENRSYNC = """
-[ "$*" = --version ] || { echo "rsync $*" >>"$SIMULATED_MAC_LOG"; exit 1; }
-printf 'openrsync: protocol version 29\\nrsync version 2.6.9 compatible\\n'
-"""
 _IOREG = """
 echo '+-o J314sAP  <class IOPlatformExpertDevice, id 0x100000220, registered, matched, active>
     {{
@@ -70,7 +66,6 @@ def install_tools(directory: Path) -> None:
     for name in PORTABLE:
         (directory / name).symlink_to(shutil.which(name))
     _write(directory / "ssh", _SSH.format(program=shutil.which("ssh")))
-    _write(directory / "rsync", _OPENRSYNC)
     _write(
         directory / "sysctl", '[ "$*" = "-n kern.bootsessionuuid" ] && echo 5A1B0C3E-0000-4000-8000-0000B007'
     )
