@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 import pytest
-from tests.clouds.openstack.cloud import OpenStackCloud, Project
+from tests.clouds.openstack.cloud import OpenStackCloud
 
 
 @pytest.fixture(scope="session")
@@ -21,9 +21,3 @@ def openstack_cloud(openstack_services: OpenStackCloud) -> Iterator[OpenStackClo
     openstack_services.reset()
     yield openstack_services
     openstack_services.reset()
-
-
-@pytest.fixture
-def openstack_project(openstack_cloud: OpenStackCloud) -> Project:
-    """A new project for each test."""
-    return openstack_cloud.new_project()

@@ -66,13 +66,13 @@ class Course:
         return student
 
     @contextmanager
-    def open_lab(self, name, password=""):
+    def open_lab(self, name):
         """Log in with a user name or an address, and yield the browser and the hub's URL."""
         login, profile = self.read_login(name), self.home / f"browser-{time.monotonic_ns()}"
         with browser(profile, "--no-proxy-server", "--ignore-certificate-errors") as window:
             window.go(login["url"])
             window.wait_for_text("handout")
-            fill(window, username_input=name, password_input=password or login["password"])
+            fill(window, username_input=name, password_input=login["password"])
             window.click("//*[@id='login_submit']")
             wait_for(lambda: shows(window, "Launcher") or shows(window, "Kernel"), 600)
             yield window, login["url"]

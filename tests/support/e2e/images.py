@@ -63,9 +63,9 @@ def bare_image(client: APIClient, release: str = "trixie") -> str:
     return _debian(client, release, BARE_PACKAGES)
 
 
-def minimal_image(client: APIClient, release: str = "trixie") -> str:
+def minimal_image(client: APIClient) -> str:
     """Return a minimal Debian image without an init system."""
-    return _debian(client, release, ())
+    return _debian(client, "trixie", ())
 
 
 def slurm_image(client: APIClient, release: str = "debian-13") -> str:

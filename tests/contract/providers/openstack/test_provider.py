@@ -29,7 +29,7 @@ from elasticluster.naming import new_uuid
 pytestmark = pytest.mark.integration
 
 
-RUNNING, STOPPED = InstanceState.RUNNING, InstanceState.STOPPED
+RUNNING = InstanceState.RUNNING
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
 

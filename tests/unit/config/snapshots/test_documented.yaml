@@ -1,5 +1,3 @@
-test_libcloud_requires_a_driver_and_passes_other_keys_through:
-- 'config:1: [cloud/here] driver_name: missing required key (Libcloud driver, such as exoscale)'
 test_unknown_key_for_a_documented_cloud_is_an_error[azure]:
 - '[cloud/here] providr: unknown key; did you mean ''provider''?'
 - '[cluster/slurm] flavr: unknown key; did you mean ''flavor''?'
