@@ -9,6 +9,7 @@ import pytest
 from tests.simulation.nodes import EXT4, RANDOM, RAW_DATA
 from tests.simulation.world import KILLED, create_world
 
+from elasticluster.engine.volumes.filesystems import VolumeServer
 from elasticluster.engine.wait import SystemClock, wait_until
 
 
@@ -151,6 +152,61 @@ def test_setup_enlarges_and_adds_volumes(world):
     world.ok("setup a")
     assert world.nodes.mounts["a"] == {"/data", "/more"}
     wait_for(lambda: sorted(volume.size for volume in world.provider().list_volumes()) == [10, 20])
+
+
+def add_volume_over_files(world, name):
+    world.nodes.occupied.add((world.records()["a"].node(name).instance_id, "/more"))
+    edit(world, volumes="results:10:/data, more:10:/more")
+
+
+@pytest.mark.parametrize("node", ["frontend001", "compute001"])
+def test_new_volume_that_would_hide_files_is_rejected_until_they_are_moved(world, node):
+    edit(world, compute_nodes=1)
+    world.ok("start a")
+    before = world.records()["a"]
+    add_volume_over_files(world, node)
+    for command in ("start a --dry-run", "start a", "setup a"):
+        result = world.run(command)
+        assert result.code == 1, result.output
+        assert f"ssh a -n {node} -- sudo mv -T /more /more.old" in result.output
+    assert (get_volume(world).name, world.records()["a"].volumes) == ("results", before.volumes)
+    assert world.records()["a"].ready
+    world.nodes.occupied.clear()
+    world.ok("setup a")
+    assert world.nodes.mounts["a"] == {"/data", "/more"}
+
+
+@pytest.mark.parametrize("gives_up", [False, True])
+def test_resume_does_not_create_a_volume_that_would_hide_files(world, gives_up):
+    world.ok("start a")
+    world.ok("pause a --yes")
+    add_volume_over_files(world, "frontend001")
+    assert world.run("resume a").code == 1
+    assert get_volume(world).name == "results"
+    if gives_up:
+        edit(world, volumes="results:10:/data")
+    else:
+        world.nodes.occupied.clear()
+    world.ok("resume a")
+    assert ("/more" in world.nodes.mounts["a"]) != gives_up
+
+
+def test_files_written_after_a_failed_setup_attached_the_volume_are_not_hidden(world):
+    world.ok("start a")
+    edit(world, volumes="results:10:/data, more:10:/more")
+    world.nodes.setup_fails = True
+    assert world.run("setup a").code
+    world.nodes.setup_fails = False
+    add_volume_over_files(world, "frontend001")
+    assert world.run("setup a").code == 1
+    assert world.nodes.mounts["a"] == {"/data"}
+
+
+def test_files_of_the_image_do_not_block_a_new_cluster(world, monkeypatch):
+    monkeypatch.setattr(VolumeServer, "has_local_files", lambda *_: True)
+    leave_unformatted(world)
+    world.ok("start a")
+    assert world.nodes.mounts["a"] == {"/data"}
 
 
 @pytest.mark.parametrize(

@@ -64,6 +64,7 @@ class Nodes:
         homes: IDs of the instances that serve /home.
         files: whether each file in /home is a colleague's, and its time, by instance ID and path.
         chosen_home_server: the node that exports /home if the record names none, as Ansible would decide.
+        occupied: the instance ID and path of each directory that has files on the boot disk.
         mounts: mount points of volumes, by cluster name.
         schedulers: the schedulers of elastic clusters, by cluster name.
         broken: names of the nodes whose setup fails.
@@ -72,7 +73,7 @@ class Nodes:
     def __init__(self, patch, on_call):
         self.disks, self.new_disk = {}, ZEROS
         self.jobs, self.homes, self.mounts = set(), set(), {}
-        self.programs = set()
+        self.programs, self.occupied = set(), set()
         self.chosen_home_server, self.files = None, defaultdict(dict)
         self.setup_fails = self.disks_hidden = False
         self.schedulers, self.broken = defaultdict(lambda: Scheduler(self)), set()
@@ -101,6 +102,8 @@ class Nodes:
             return json.dumps({"files": files, "now": int(time.time() * 10**9)})
         if BY_HAND in words:
             return json.dumps({"use": "train (PID 7)" if target.instance_id in self.programs else ""})
+        if (target.instance_id, words[-1]) in self.occupied and "not-empty" in words[-2]:
+            return "not-empty\n"
         if "format-volume" in words:
             uuid, _, step, *_ = words[words.index("format-volume") + 1 :]
             if self.disks_hidden:

@@ -8,8 +8,11 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import partial
+from itertools import compress
 
 from elasticluster._util.hints import CommandLine, suggest_recreating
+from elasticluster._util.pool import default_workers, run_all
 from elasticluster.engine.events import Warned
 from elasticluster.engine.interfaces.systems import HOME
 from elasticluster.engine.operation import Context, Operation, ask_home_server
@@ -31,7 +34,9 @@ from elasticluster.model import (
     VolumeSpec,
     VolumeStatus,
 )
-from elasticluster.naming import printable
+from elasticluster.naming import format_names, printable
+
+_KEY = "volumes"
 
 
 def get_volume_specs(cluster: ClusterRecord) -> list[VolumeSpec]:
@@ -99,7 +104,7 @@ def check_volumes(
 
     Raises:
         ClusterConflict: a volume is in use or belongs to another owner.
-        ClusterError: the volumes are in several zones.
+        ClusterError: the volumes are in several zones, or a new one would hide files.
         CloudProviderError: the cloud cannot create or attach a volume.
     """
     specs = get_volume_specs(cluster)
@@ -114,6 +119,9 @@ def check_volumes(
     existing = [volume for volume in wanted.values() if volume]
     _check_available(cluster, existing, context)
     zone = _find_zone(existing)
+    operation = Operation(cluster, context)
+    operation.requested = {name for request in requests for name in request.names}
+    _check_mount_points(operation, listed)
     context.provider.check_volumes(wanted, _predict_server(cluster, requests, context))
     for spec, volume in wanted.items():
         for message in _describe_mismatches(spec, volume, listed) if volume else ():
@@ -133,6 +141,7 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
         return {}
     host = VolumeServer(operation, node)
     listed = provider.list_volumes()
+    _check_mount_points(operation, listed)  # the preflight could not reach paused nodes
     mounts = {}
     for spec in specs:
         before = _find_owned(spec, listed, cluster)
@@ -147,6 +156,8 @@ def attach_volumes(operation: Operation, server: str) -> dict[str, str]:
         if spec.size > volume.size:
             _enlarge(host, volume, spec.size)
         if spec.mount != HOME and host.has_local_files(spec.mount):
+            if node in _list_edited_nodes(operation):
+                raise _build_hiding_error(cluster, spec, [node.name])
             operation.warn(
                 f"Volume '{spec.name}' hides existing files in {spec.mount} on {node.name}. "
                 "They stay on the node's boot disk and are deleted with it."
@@ -160,6 +171,48 @@ def flush_volumes(operation: Operation, server: str) -> None:
     node = _find_server(operation.cluster, server)
     if node and node.host_keys and node.address and get_volume_specs(operation.cluster):
         VolumeServer(operation, node).sync()
+
+
+def _list_edited_nodes(operation: Operation) -> list[NodeRecord]:
+    """Return the nodes that are older than an edit of the volumes. New ones have only their image's files."""
+    cluster = operation.cluster
+    nodes = cluster.nodes if _KEY in cluster.pending_edits else ()
+    return [node for node in nodes if node.usable and node.name not in operation.requested]
+
+
+def _check_mount_points(operation: Operation, listed: Sequence[Volume]) -> None:
+    """Reject an added volume that would hide files on any node, since all of them mount it."""
+    cluster, nodes = operation.cluster, _list_edited_nodes(operation)
+    instances = {node.instance_id for node in cluster.nodes if node.instance_id}
+    attached = {volume.name for volume in listed if volume.instance in instances}
+
+    def has_files(mount: str, node: NodeRecord) -> bool:
+        try:
+            return VolumeServer(operation, node).has_local_files(mount)
+        except ReadinessError:  # it may have a new address; setup cannot mount anything until it answers
+            return False
+
+    for spec in (spec for spec in cluster.volumes if spec.name not in attached and spec.mount != HOME):
+        found = run_all(partial(has_files, spec.mount), nodes, default_workers())
+        if names := [node.name for node in compress(nodes, found)]:
+            raise _build_hiding_error(cluster, spec, names)
+
+
+def _build_hiding_error(cluster: ClusterRecord, spec: VolumeSpec, names: Sequence[str]) -> ClusterError:
+    server = _find_server(cluster, cluster.home_server or "")
+    name = server.name if server and server.name in names else names[0]
+    ssh, old = partial(CommandLine, "ssh", cluster.name, "-n", name, "--"), f"{spec.mount}.old"
+    # On NFS, root has no special rights.
+    copy = ("sudo", "cp", "-aT") if server and server.name == name else ("cp", "-rT")
+    return ClusterError(
+        f"Volume '{spec.name}' would hide the files in {spec.mount} on {format_names(names)}.",
+        hint="Choose another mount point in `volumes`, or move the files to the volume:\n"
+        f"1. Move them aside{' on each of these nodes' if names[1:] else ''}: "
+        f"{ssh('sudo', 'mv', '-T', spec.mount, old)}\n"
+        "2. Run this command again.\n"
+        f"3. Copy them back, or `stop` will delete them: "
+        f"{ssh(*copy, '--backup=numbered', old, spec.mount)}",
+    )
 
 
 def _enlarge(host: VolumeServer, volume: Volume, size: int) -> None:
