@@ -1216,6 +1216,7 @@ class Report:
         error: cluster-wide error message, or empty.
         changed: number of changed setup tasks by node name.
         undone: names of the new nodes that were terminated because too few nodes started.
+        not_applied: the settings that are not in effect, although a later setup can apply them.
     """
 
     cluster: ClusterRecord
@@ -1225,3 +1226,4 @@ class Report:
     error: str = ""
     changed: Mapping[str, int] = field(default_factory=dict)
     undone: tuple[str, ...] = ()
+    not_applied: tuple[str, ...] = ()

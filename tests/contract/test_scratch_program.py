@@ -178,7 +178,7 @@ def test_reconfiguring_scratch_space_is_postponed_while_jobs_are_running(
     with subprocess.Popen([tmp_path / name], stdin=subprocess.PIPE):
         for edited in (old, new, {**settings, "scratch": ""}):
             scratch.apply(edited)
-        assert capsys.readouterr().out.count("warning") == 2
+        assert capsys.readouterr().out.count("deferred ") == 2
         assert scratch.JOB_DIRECTORY.read_text() == f"{tmp_path}/old/.jobs\n"
     scratch.apply(new)
     assert scratch.JOB_DIRECTORY.read_text() == f"{tmp_path}/new/.jobs\n"

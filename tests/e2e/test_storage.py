@@ -161,7 +161,8 @@ class TestSlurm:
         server.write_key(cluster.home / "bucket.key", "rotated")
         cluster.edit("s3:results:/my-results", "/fast")
         result = cluster.run("setup", "slurm")
-        assert result.returncode == 0, result.stderr
+        assert result.returncode == 3, result.stderr
+        assert "buckets: changed" in cluster.ok("status", "slurm")
         assert "/public keeps its old settings: it is in use" in result.stderr
         assert "bucket_key_file of compute nodes: previous key -> new key" in result.stdout + result.stderr
         assert cluster.ssh(f"squeue -h -o %T -j {job}; scancel {job}") == "RUNNING\n"

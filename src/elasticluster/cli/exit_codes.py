@@ -8,7 +8,7 @@ EXIT_CODES: Mapping[int, str] = {
     0: "success",
     1: "general error",
     2: "invalid command line",
-    3: "the cluster is ready, but some nodes failed",
+    3: "the cluster is ready, but some nodes failed or a change was not applied",
     4: "nodes are unusable, or setup failed",
     5: "`--require-check` was given, but a group has no readiness check",
     65: "a stored cluster is unreadable or was written by a newer version",

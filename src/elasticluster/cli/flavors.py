@@ -1,4 +1,4 @@
-"""Confirm the flavor changes that `start` and `resume` can make."""
+"""Confirm the flavor changes that `start` and `resume` can make, and report unmade changes."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ def confirm_flavor_changes(command: Command, workflow: BringUp) -> None:
             workflow.change_flavors = True
 
 
-def report_unchanged_flavors(workflow: BringUp, report: Report) -> int:
-    """Name the confirmed changes that were not made, and return the lowest exit code that is then due."""
+def report_unchanged(workflow: BringUp, report: Report) -> int:
+    """Name the requested changes that were not made, and return the lowest exit code that is then due."""
     if text := workflow.describe_unchanged(report):
         say(text)
     return EXIT_NOT_CHANGED if text else 0

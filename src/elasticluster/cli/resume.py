@@ -6,7 +6,7 @@ from typing import Any
 
 from elasticluster.cli.autoscale import print_autoscaler
 from elasticluster.cli.command import Command
-from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
+from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged
 from elasticluster.cli.hosts import add_yes_option
 from elasticluster.cli.overrides import add_set_option, read_set_options
 from elasticluster.cli.start import (
@@ -64,7 +64,7 @@ class Resume(Command):
         if report.verdict is not Verdict.NOT_READY:
             print_summary(self, cluster)
             print_autoscaler(self, cluster)
-        code = max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
+        code = max(print_verdict(self, report), report_unchanged(workflow, report))
         if report.verdict is not Verdict.NOT_READY:
             for line in review_held_jobs(Handle.of(cluster), releases=self.params.release):
                 print(line)

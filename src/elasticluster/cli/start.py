@@ -11,7 +11,7 @@ from elasticluster._util.hints import suggest_start
 from elasticluster.cli import render
 from elasticluster.cli.autoscale import format_sizes, print_autoscaler, print_untested_kinds
 from elasticluster.cli.command import Command, say
-from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged_flavors
+from elasticluster.cli.flavors import confirm_flavor_changes, report_unchanged
 from elasticluster.cli.hosts import add_yes_option, confirm_host_changes
 from elasticluster.cli.limits import format_forecast
 from elasticluster.cli.overrides import (
@@ -115,7 +115,7 @@ class Start(Command):
             print_untested_kinds(self, cluster.record)
             for line in () if is_new else review_held_jobs(workflow.handle):
                 print(line)
-        return max(print_verdict(self, report), report_unchanged_flavors(workflow, report))
+        return max(print_verdict(self, report), report_unchanged(workflow, report))
 
     def _adopt(self) -> None:
         from elasticluster._api.adopt import adopt_orphan
@@ -157,7 +157,7 @@ class SetupCluster(Command):
         plan = show_planning(self, workflow)
         confirm_host_changes(self, plan.hosts)
         report = show_applying(self, workflow, lambda: workflow.apply(plan), creates_nodes=lambda: False)
-        return print_verdict(self, report)
+        return max(print_verdict(self, report), report_unchanged(workflow, report))
 
     def how_to_go_on(self) -> str:
         if self.params.set:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fnmatch
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -107,6 +108,7 @@ def _run_setup(
             verdict=verdict,
             lost=collect_failures(operation.cluster),
             error=shortage,
+            not_applied=_list_not_applied(operation),
         )
     require_provider(operation.cluster, operation.cluster.setup, "setup provider")
     in_use = operation.cluster.home_server is not None
@@ -129,12 +131,22 @@ def _run_setup(
             return _report_dry_run(operation, result, options)
         identify_server(operation, result.exports_home, is_first_setup=not in_use)
         _store_results(operation, result, joining)
-    if not (joining or result.partial or result.error or result.failures):
-        operation.cluster = replace(operation.cluster, pending_edits=())
-    report = _build_report(operation.cluster, result, options)
+    not_applied = () if joining else _list_not_applied(operation)
+    is_complete = not (joining or result.partial or result.error or result.failures)
+    pending = dict.fromkeys((*(() if is_complete else operation.cluster.pending_edits), *not_applied))
+    report = _build_report(replace(operation.cluster, pending_edits=(*pending,)), result, options)
     operation.cluster = report.cluster
     operation.save()
-    return report
+    return replace(report, not_applied=not_applied)
+
+
+def _list_not_applied(operation: Operation) -> tuple[str, ...]:
+    names: set[str] = set()
+    for setting in operation.not_applied:
+        names.update(
+            fnmatch.filter(operation.cluster.pending_edits, setting) if "*" in setting else [setting]
+        )
+    return tuple(sorted(names))
 
 
 def _report_dry_run(operation: Operation, result: DryRunResult, options: StartOptions) -> Report:

@@ -120,6 +120,18 @@ class Warned:
 
 
 @dataclass(frozen=True, slots=True)
+class NotApplied(Warned):
+    """A warning that a setting is not in effect, although a later setup can apply it.
+
+    Attributes:
+        setting: its name. A pattern such as ``*_var_spark_*`` stands for the matching keys that were edited,
+            so that there is only the warning if the user has edited none.
+    """
+
+    setting: str
+
+
+@dataclass(frozen=True, slots=True)
 class Transferred:
     """The progress of a file transfer, emitted about once a second. Short transfers emit none.
 

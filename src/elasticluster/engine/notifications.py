@@ -11,6 +11,7 @@ import shlex
 from elasticluster._node import NODE_PROGRAMS
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import RemoteCommand, build_script_argv
+from elasticluster.engine.events import NotApplied
 from elasticluster.engine.limits.checks import find_home_server
 from elasticluster.engine.operation import Context, Operation
 from elasticluster.engine.ssh_targets import build_ssh_target
@@ -38,7 +39,7 @@ def list_notifying_nodes(cluster: ClusterRecord, context: Context) -> dict[str, 
 
 
 def install_notifier(operation: Operation) -> None:
-    """Install, update or remove the service that sends notifications. A failure is only a warning."""
+    """Install, update or remove the service that sends notifications. Setup goes on if that fails."""
     cluster = operation.cluster
     if cluster.notify_url is None or cluster.bake or cluster.uses_existing_hosts:  # these have no limits
         return
@@ -63,7 +64,8 @@ def _install(operation: Operation, node: NodeRecord, *, is_coordinator: bool) ->
         command = RemoteCommand(argv, root=True, stdin=json.dumps(settings).encode())
         context.prober.output(target, command, TIMEOUT)
     except ElastiClusterError as error:
-        operation.warn(
+        text = (
             f"Could not update `notify_url` on {node.name}, which sends notifications ({error.message}). "
             f"To retry: {CommandLine('setup', cluster.name)}"
         )
+        operation.tell(NotApplied(text, "notify_url"))

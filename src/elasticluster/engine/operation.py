@@ -17,6 +17,7 @@ from elasticluster.engine.events import (
     Event,
     Listener,
     NodeDone,
+    NotApplied,
     Notice,
     Phase,
     PhaseEnded,
@@ -101,6 +102,7 @@ class Operation:
         flavors: the flavor changes that the user has confirmed; later, those that were made.
         baking: whether the nodes are standalone image builders, which boot from base images.
         bases: when baking, each kind's base image fingerprint, read just before creating the instances.
+        not_applied: the settings of the NotApplied events so far.
     """
 
     def __init__(self, cluster: ClusterRecord, context: Context) -> None:
@@ -117,6 +119,7 @@ class Operation:
         self.prices = PriceLookup()
         self.baking = False
         self.bases: Mapping[str, str] = {}
+        self.not_applied: set[str] = set()
         self._state_lock = threading.Lock()
         self._event_lock = threading.Lock()
 
@@ -160,6 +163,8 @@ class Operation:
 
     def tell(self, event: Event) -> None:
         with self._event_lock:
+            if isinstance(event, NotApplied):
+                self.not_applied.add(event.setting)
             self.context.tell(event)
 
     def note(self, text: str) -> None:

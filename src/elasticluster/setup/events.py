@@ -5,10 +5,18 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
-from elasticluster.engine.events import Listener, Notice, TaskDone, TaskStarted, TaskStatus, Warned
+from elasticluster.engine.events import (
+    Listener,
+    NotApplied,
+    Notice,
+    TaskDone,
+    TaskStarted,
+    TaskStatus,
+    Warned,
+)
 from elasticluster.model import Failure, Json, Layer, SetupResult
 from elasticluster.naming import format_names, printable
 from elasticluster.setup.settings import Settings
@@ -56,7 +64,7 @@ class PlaybookEvents:
     exports_home: dict[str, bool] = field(default_factory=dict)
     facts: dict[str, dict[str, Json]] = field(default_factory=dict)
     survivors: Sequence[str] | None = None
-    summary: dict[tuple[type[Notice | Warned], str], list[str]] = field(default_factory=dict)
+    summary: dict[Notice | Warned, list[str]] = field(default_factory=dict)
 
     def read(self, line: str, emit: Listener) -> None:
         self.handle(json.loads(line), emit)
@@ -91,11 +99,17 @@ class PlaybookEvents:
                 self.facts.setdefault(node, {}).update(event["facts"])
 
     def _add_to_summary(self, node: str, messages: Mapping[str, Json]) -> None:
-        """Collect a task's ``notices`` and ``warnings``. In them, ``{nodes}`` stands for the node names."""
+        """Collect a task's ``notices``, ``warnings`` and ``not_applied``, which maps settings to reasons.
+
+        In each text, ``{nodes}`` stands for the node names.
+        """
         for key, kind in (("notices", Notice), ("warnings", Warned)):
             texts = messages.get(key)
             for text in texts if isinstance(texts, list) else ():
-                self.summary.setdefault((kind, str(text)), []).append(node)
+                self.summary.setdefault(kind(str(text)), []).append(node)
+        reasons = messages.get("not_applied")
+        for setting, text in reasons.items() if isinstance(reasons, dict) else ():
+            self.summary.setdefault(NotApplied(str(text), printable(setting)), []).append(node)
 
     def _handle_end(self, event: Mapping[str, Any], emit: Listener) -> None:
         self.ended, self.left = True, event["left"]
@@ -107,8 +121,10 @@ class PlaybookEvents:
         self.emit_summary(emit)
 
     def emit_summary(self, emit: Listener) -> None:
-        for (kind, text), nodes in self.summary.items():
-            emit(kind(printable(text.replace("{nodes}", format_names(sorted(nodes))))))
+        for event, nodes in self.summary.items():
+            emit(
+                replace(event, text=printable(event.text.replace("{nodes}", format_names(sorted({*nodes})))))
+            )
 
     def _handle_task_result(self, event: Mapping[str, Any], emit: Listener) -> None:
         status = TaskStatus(event["status"])

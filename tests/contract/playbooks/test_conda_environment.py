@@ -35,7 +35,7 @@ class Node:
         result = self.run(*packages, **options)
         assert not result.returncode, result.stderr
         reply = json.loads(result.stdout)
-        assert "elasticluster_warning" not in reply
+        assert "elasticluster_summary" not in reply
         return reply["changed"]
 
     def python(self, *arguments):

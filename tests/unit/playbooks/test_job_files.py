@@ -77,4 +77,4 @@ def test_spark_changes_its_account_only_when_idle_and_on_all_nodes(
     monkeypatch.setattr(account, "fetch_json", lambda _: {"activeapps": [], "activedrivers": [], **work})
     account.main("debian", nodes)
     result = json.loads(capsys.readouterr().out)
-    assert (result["account"], bool(result["elasticluster_summary"]["warnings"])) == (expected, warns)
+    assert (result["account"], bool(result["elasticluster_summary"]["not_applied"])) == (expected, warns)

@@ -257,7 +257,7 @@ def test_restart_is_deferred_only_while_jobs_are_running(node, jobs):
     options = {"files": [str(node / "conf")], "jobs_url": (node / "jobs").as_uri(), "jobs_key": "apps"}
     result = run_module(PLAYBOOKS / "library/elasticluster_service.py", node, name="spark", **options)
     busy = jobs == '["app-1"]'
-    assert ("elasticluster_warning" in result) == busy
+    assert [*result.get("elasticluster_summary", {}).get("not_applied", ())] == ["*_var_spark_*"] * busy
     assert ("restart spark" in told(node)) != busy
 
 

@@ -11,6 +11,7 @@ from tests.support.snapshots import Snapshot
 from elasticluster.engine.events import (
     Event,
     Listener,
+    NotApplied,
     Notice,
     TaskDone,
     TaskStarted,
@@ -67,6 +68,14 @@ def test_summary_is_emitted_once_for_all_nodes() -> None:
     summaries = [{"event": "summary", "node": node, "messages": messages} for node in ("b", "a")]
     read(PLAY, *summaries, end(GOOD), emit=emitted.append)
     assert emitted == [Notice("Locked {x} on a, b."), Warned("Hm?")]
+
+
+def test_setting_that_was_not_applied_is_reported_once_for_all_nodes() -> None:
+    emitted: list[Event] = []
+    messages = {"not_applied": {"buckets": "{nodes}: busy"}}
+    summaries = [{"event": "summary", "node": node, "messages": messages} for node in ("b", "a")]
+    read(PLAY, *summaries, end(GOOD), emit=emitted.append)
+    assert emitted == [NotApplied("a, b: busy", "buckets")]
 
 
 def test_nodes_passing_their_checks_are_marked_checked() -> None:

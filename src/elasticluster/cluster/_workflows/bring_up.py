@@ -6,6 +6,7 @@ from abc import abstractmethod
 from collections.abc import Mapping
 from dataclasses import replace
 
+from elasticluster._util.setting_names import spell
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._edits.waiting import get_overrides, list_failed_overrides
 from elasticluster.cluster._steps.hosts import HostChanges, find_further_changes
@@ -51,10 +52,13 @@ class BringUp(Workflow[Plan]):
         self.overrides = creator.check_overrides(record.template, assignments)
 
     def describe_unchanged(self, report: Report) -> str:
-        """Return a sentence about the confirmed flavor changes that were not made, if there are any."""
+        """Return a line each about the confirmed flavor changes and the settings that were not applied."""
         nodes = (node for node in report.cluster.nodes if node.name in self.flavors)
         names = [node.name for node in nodes if node.spec.flavor != self.flavors[node.name].new]
-        return f"The flavor of {format_names(names)} was not changed." if names else ""
+        lines = [f"The flavor of {format_names(names)} was not changed."] if names else []
+        if settings := ", ".join(dict.fromkeys(map(spell, report.not_applied))):
+            lines.append(f"Not applied, as the warnings above explain: {settings}")
+        return "\n".join(lines)
 
     def apply(self, plan: Plan) -> Report:
         """Carry out a plan, and report each node's outcome."""

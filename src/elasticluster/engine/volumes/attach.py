@@ -13,7 +13,7 @@ from itertools import compress
 
 from elasticluster._util.hints import CommandLine, suggest_recreating
 from elasticluster._util.pool import default_workers, run_all
-from elasticluster.engine.events import Warned
+from elasticluster.engine.events import NotApplied, Warned
 from elasticluster.engine.interfaces.systems import HOME
 from elasticluster.engine.operation import Context, Operation, ask_home_server
 from elasticluster.engine.ports import CloudProvider
@@ -216,17 +216,19 @@ def _build_hiding_error(cluster: ClusterRecord, spec: VolumeSpec, names: Sequenc
 
 
 def _enlarge(host: VolumeServer, volume: Volume, size: int) -> None:
-    """Enlarge a volume. A failure is only a warning, since the volume is still usable."""
+    """Enlarge a volume. A failure does not end the setup, since the volume is still usable."""
     operation = host.operation
     operation.note(f"Enlarging volume '{volume.name}' from {volume.size} GB to {size} GB.")
     try:
         operation.context.provider.resize_volume(volume, size)
         host.wait_for_size(volume, size)
     except (CloudProviderError, ReadinessError) as error:
-        operation.warn(
+        text = (
             f"Volume '{volume.name}' was not enlarged: {error}\n"
-            f"To retry: {CommandLine('setup', operation.cluster.name)}"
+            f"To retry: {CommandLine('setup', operation.cluster.name)}\n"
+            f"To do without, set its size in `volumes` back to {volume.size}."
         )
+        operation.tell(NotApplied(text, _KEY))
 
 
 def _find_server(cluster: ClusterRecord, name: str) -> NodeRecord | None:

@@ -12,7 +12,7 @@ Options:
         or ``report``, which only returns ``outdated`` so that the role can restart the service safely.
     requires: services to keep running first, each mapped to its files. This saves a task.
     jobs_url, jobs_key: a JSON document's URL and the key that lists running jobs. While jobs run, a restart
-        is deferred to a later run.
+        is deferred to a later run. For a service ROLE-NAME, edits of that role's variables stay pending.
     ready: optional command that succeeds once the service is ready.
     timeout: seconds to wait for `ready` (default 60).
     watch: seconds for which a service of ``Type=simple`` must keep running after it has been started. systemd
@@ -250,8 +250,9 @@ def wait(service: Service, command: str, timeout: int) -> None:
 def apply(params: dict[str, Any]) -> dict[str, Any]:
     service, check_mode = Service(params["name"], params["log"]), params["_ansible_check_mode"]
     if must_defer_restart(service, params):
-        warning = f"{service.name} keeps its old settings because jobs are running. Rerun `setup` afterwards."
-        return {"changed": False, "elasticluster_warning": warning}
+        text = f"{service.name} keeps its old settings because jobs are running. Rerun `setup` afterwards."
+        edits = f"*_var_{service.name.partition('-')[0]}_*"  # a resize changes the files too
+        return {"changed": False, "elasticluster_summary": {"not_applied": {edits: f"{{nodes}}: {text}"}}}
     if params["on_change"] == "report" and is_outdated(service.state(), params["files"], "report"):
         return {"changed": False, "outdated": True}
     required = [(Service(name), files, "restart") for name, files in params["requires"].items()]

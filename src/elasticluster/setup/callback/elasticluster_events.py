@@ -103,11 +103,14 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
             self._write(event="home", node=result.host.get_name(), exports=bool(system.get("exports")))
         if "common_exports_home" in facts:
             self._write(event="home", node=result.host.get_name(), exports=True)
-        if isinstance(summary := result.result.get("elasticluster_summary"), dict):
-            self._write(event="summary", node=result.host.get_name(), messages=summary)
         items = result.result.get("results")
-        for item in items if isinstance(items, list) else [result.result]:
-            if isinstance(item, dict) and (text := item.get("elasticluster_warning")):
+        items = [item for item in items if isinstance(item, dict)] if isinstance(items, list) else None
+        for item in (result.result, *(items or ())):
+            fields = {**(item.get("ansible_facts") or {}), **item}  # `set_fact` can report one too
+            if isinstance(summary := fields.get("elasticluster_summary"), dict):
+                self._write(event="summary", node=result.host.get_name(), messages=summary)
+        for item in [result.result] if items is None else items:
+            if text := item.get("elasticluster_warning"):
                 self._write(event="warning", node=result.host.get_name(), text=text)
 
     def _share_facts(self, result: Any) -> None:

@@ -328,8 +328,8 @@ def update(prefix: Path, request: dict[str, Any]) -> dict[str, Any]:
             if not is_usable:
                 raise
             cause = str(error).splitlines()[-1]  # a node that has its packages may have no network
-            warning = f"the versions of the conda packages differ from the other nodes': {cause}"
-            return {"changed": False, "elasticluster_warning": warning}
+            text = f"{{nodes}}: the versions of the conda packages differ from the other nodes': {cause}"
+            return {"changed": False, "elasticluster_summary": {"not_applied": {"conda versions": text}}}
     versions = list_versions(directory)
     lock = {digest: versions.conda, "pip": versions.pip, "python": versions.python}
     lock.update(spec=spec, pins=hash_value(pins))

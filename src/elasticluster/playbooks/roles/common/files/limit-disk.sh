@@ -2,7 +2,8 @@
 # Limits each user's space and files on the file system that holds /home.
 #   setup SIZE|none LOGIN
 #       Apply a size such as 5G, now and at every boot. The user LOGIN is exempt, like root.
-#       Prints "changed" if anything changed, or the reason why the limit cannot work.
+#       Prints "changed" if anything changed, or the reason why the limit cannot work. The reason starts with
+#       "deferred" if a later setup of this node can succeed.
 #   on SIZE LOGIN, watch, off
 #       Start, run and stop elasticluster-quota.service.
 #
@@ -31,7 +32,7 @@ print_obstacle() {
     kernel=$(uname -r)
     flavor=${kernel#*-*-} # as in 6.8.0-1021-aws
     case $flavor in generic*) later=linux-image-$flavor ;; *) later=linux-modules-extra-$flavor ;; esac
-    echo "the kernel lacks the module quota_v2; on Ubuntu, add linux-modules-extra-$kernel to common_packages, and $later for later kernels"
+    echo "deferred the kernel lacks the module quota_v2; on Ubuntu, add linux-modules-extra-$kernel to common_packages, and $later for later kernels"
   fi
 }
 
@@ -117,7 +118,7 @@ set_up() {
   status=$?
   set -e
   [ $status = 0 ] || {
-    echo "could not turn quotas on: $(printf '%s\n' "$errors" | tail -n 1)"
+    echo "deferred could not turn quotas on: $(printf '%s\n' "$errors" | tail -n 1)"
     return
   }
   if ! systemctl --quiet is-enabled $unit || [ "$(systemctl show --value --property=NeedDaemonReload $unit)" = yes ]; then

@@ -20,14 +20,15 @@
   register: common_missing
   changed_when: "'changed' in common_missing.stdout_lines"
 
-- name: Warn that the installed release came from another archive
-  ansible.builtin.set_stats:
-    data:
-      elasticluster_warnings: "{{ {inventory_hostname ~ ': ' ~ common_archive.name: common_warning} }}"
+- name: Report that the installed release came from another archive
+  ansible.builtin.set_fact:
+    elasticluster_summary: # noqa: var-naming[no-role-prefix] - read by the callback plugin
+      not_applied: "{{ {common_edits: common_warning} }}"
   vars:
+    common_edits: "*_var_{{ common_archive.name }}_*ch*[em]" # matches NAME_archive and NAME_checksum
     common_warning: >-
-      {{ common_release }} was installed from another archive and was not replaced. To replace it, delete that directory on
-      all nodes and rerun setup.
+      {nodes}: {{ common_release }} was installed from another archive and was not replaced. To replace it, delete that
+      directory on all nodes and rerun setup.
   when: "'outdated' in common_missing.stdout_lines"
 
 - name: Install the decompressor # minimal images have only gzip

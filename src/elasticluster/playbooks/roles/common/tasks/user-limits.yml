@@ -29,7 +29,7 @@
   changed_when: "'changed' in common_quotas.stdout_lines"
   when: common_creates_homes
 
-- name: Report the limits that have no effect
+- name: Report the limits that this node cannot enforce
   ansible.builtin.set_stats:
     data:
       elasticluster_warnings: "{{ {inventory_hostname ~ ': ' ~ item.key: item.value} }}"
@@ -40,4 +40,11 @@
       common_user_memory is not enforced: >-
         {{ "cgroup v2 has no memory controller here" if "unenforced" in common_limited.stdout_lines | default([]) else "" }}
       common_user_disk is not enforced: >-
-        {{ common_quotas.stdout_lines | default([]) | reject("eq", "changed") | join(" ") }}
+        {{ common_quotas.stdout_lines | default([]) | reject("match", "changed|deferred ") | join(" ") }}
+
+- name: Report a disk limit that a later setup can apply
+  ansible.builtin.set_fact:
+    elasticluster_summary: # noqa: var-naming[no-role-prefix] - read by the callback plugin
+      not_applied:
+        common_user_disk: "{nodes}: common_user_disk is not enforced: {{ common_quotas.stdout | replace('deferred ', '', 1) }}"
+  when: common_quotas.stdout | default("") is match("deferred ")

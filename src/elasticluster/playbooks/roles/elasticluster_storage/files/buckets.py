@@ -394,7 +394,7 @@ def apply(settings: dict[str, Any]) -> None:
         if new != old:
             keep_cache = new is not None and new.cache == old.cache and new.access == "rw"
             if reason := unmount(old, keep_cache=keep_cache):
-                print(f"warning {old.mount} keeps its old settings: {reason}. Rerun `setup` afterwards.")
+                print(f"deferred {old.mount} keeps its old settings: {reason}. Rerun `setup` afterwards.")
                 wanted[old.mount] = old
             else:
                 print("changed")

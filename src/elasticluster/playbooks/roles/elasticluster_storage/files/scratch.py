@@ -255,9 +255,7 @@ def apply(settings: dict[str, Any]) -> None:
     """
     current = json.loads(SETTINGS.read_text())["scratch"] if SETTINGS.exists() else ""
     if settings["scratch"] != current and settings.get("job_process") and is_running(settings["job_process"]):
-        print(
-            "warning `scratch` was not applied, because that would restart jobs. Rerun `setup` when they end."
-        )
+        print("deferred Changing `scratch` would restart jobs. Rerun `setup` when they end.")
         return
     save(JOB_DIRECTORY, f"{provide(settings)}\n" if settings["scratch"] else "")
     save(SETTINGS, json.dumps(settings, sort_keys=True) if settings["scratch"] else "")

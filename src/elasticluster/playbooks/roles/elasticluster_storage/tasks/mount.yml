@@ -56,7 +56,17 @@
   register: elasticluster_storage_buckets
   changed_when: "'changed' in elasticluster_storage_buckets.stdout_lines"
 
-- name: Report foreign disks and busy mounts
+- name: Report the changes that have to wait
+  ansible.builtin.set_fact:
+    elasticluster_summary: # noqa: var-naming[no-role-prefix] - read by the callback plugin
+      not_applied: "{{ {item.key: '{nodes}: ' ~ elasticluster_storage_reasons | join(' ')} }}"
+  loop: "{{ {'scratch': elasticluster_storage_scratch, 'buckets': elasticluster_storage_buckets} | dict2items }}"
+  loop_control: {label: "{{ item.key }}"}
+  vars:
+    elasticluster_storage_reasons: "{{ item.value.stdout_lines | select('match', 'deferred ') | map('replace', 'deferred ', '', 1) }}"
+  when: elasticluster_storage_reasons | length > 0
+
+- name: Report foreign disks and empty buckets
   ansible.builtin.set_stats:
     data:
       elasticluster_warnings: "{{ {inventory_hostname ~ ': storage': elasticluster_storage_warnings | join('; ')} }}"

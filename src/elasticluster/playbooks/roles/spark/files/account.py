@@ -30,16 +30,16 @@ def is_busy() -> bool:
 
 def main(wanted: str, nodes: str) -> None:
     current = output("systemctl", "show", "--value", "--property=User", "spark-master").strip() or wanted
-    account, warnings = wanted, []
+    account, reasons = wanted, {}
     if current != wanted and nodes == "some":
         account = current
     elif current != wanted and is_busy():
         account = current
-        warnings.append(
+        reasons["account of Spark"] = (
             f"Spark keeps running as {current} instead of {wanted}, because jobs are running. "
             "Rerun `setup` afterwards."
         )
-    report(changed=False, account=account, elasticluster_summary={"warnings": warnings})
+    report(changed=False, account=account, elasticluster_summary={"not_applied": reasons})
 
 
 if __name__ == "__main__":
