@@ -7,8 +7,6 @@ set -e
 . /etc/pbs.conf
 stamp=$PBS_HOME/elasticluster-first-job
 [ ! -e "$stamp" ] || exit 0
-# Never try again after a failure, because the server may have jobs by then.
-trap 'touch "$stamp"' EXIT
 echo changed
 # shellcheck source=/dev/null
 . "$PBS_EXEC/libexec/pbs_db_env"
@@ -18,3 +16,4 @@ cd "$data"
 systemctl stop pbs
 echo "UPDATE pbs.server SET sv_jobidnumber = GREATEST(sv_jobidnumber, $1)" |
   runuser -u "$(stat --format=%U "$data")" -- "$PGSQL_BIN/postgres" --single -D "$data" -c exit_on_error=on pbs_datastore >/dev/null
+touch "$stamp"
