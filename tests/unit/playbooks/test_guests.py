@@ -210,6 +210,11 @@ def test_removed_guests_name_and_uid_go_to_nobody_else(assign):
         ([HEADER, "jd,Jo Doe,jd@a.example,11111"], [HEADER, "doe,Jo Doe,jd@a.example,22222"]),
         ([HEADER, "jd,Jo Doe,jd@a.example,11111"], [HEADER, "jd,Al Roe,ar@a.example,11111"]),
         (["A,typo@a.example"], ["Name,Email,Username", "A,right@a.example,typo"]),
+        (["typo@a.example"], ["Email,Username", "right@a.example,typo"]),
+        ([HEADER, "js,Jon Smith,,"], [HEADER, "js,John Smith,,"]),
+        ([HEADER, "js,Jane Smith,,11111"], [HEADER, "js,Jane Miller,,11111"]),
+        ([HEADER, "js,,john@a.example,11111"], [HEADER, "js,,smith@b.example,11111"]),
+        ([HEADER, "mb,Micha³ Bak,,"], [HEADER, "mb,Michał Bak,,"]),
         (["Jonh"], [HEADER, "jonh,John,,"]),
         (["rs4821"], [HEADER, "rs4821,Robert Smith,robert@a.example,11111"]),
         (["rs4821,rs4821@a.example"], ["Robert Smith,rs4821@a.example"]),
@@ -256,15 +261,15 @@ def test_advice_to_change_one_detail_at_a_time_restores_the_account(assign, old,
     row = old.split(",")
     assert assign([HEADER, old]) == before
     for position, cell in enumerate(new.split(",")):
-        for step in [f"{cell.split()[0]} {row[1].split()[1]}", cell] if position == 1 else [cell]:
+        for step in [f"{cell} {row[1]}", cell] if position == 1 else [cell]:
             row[position] = step
             assert assign([HEADER, ",".join(row)]) == before
 
 
-def test_advice_to_keep_a_word_restores_the_account_of_someone_with_one_name(assign):
+def test_advice_to_enter_both_names_restores_the_account_of_someone_with_one_name(assign):
     before = assign(["李明,s1@a.example"])
     assert assign(["Li Ming,s1@a.example"]) != before
-    assert "keep a word" in assign.output
+    assert "both names" in assign.output
     for name in ("李明", "Li Ming 李明", "Li Ming"):
         assert assign([f"{name},s1@a.example"]) == before
 
@@ -274,17 +279,65 @@ def test_user_name_from_an_earlier_clusters_list_is_not_enough_for_a_match(assig
     assert [*assign([HEADER, "jsmith,Jane Smithers,jane@b.example,"], cluster="second")] == ["jsmith2"]
 
 
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [("jsmith,John Smith,,", "jsmith,Jane Smith,,"), ("js,,john@a.example,", "js,,jane@b.example,")],
-)
-def test_doubtful_change_is_reported_and_never_unlocks_an_account(assign, old, new):
-    before = assign([HEADER, old])
-    assert assign([HEADER, new]) == before
-    assert "If this is another person" in assign.output
-    assert assign([HEADER, old], cluster="second") != before
-    assign(0, cluster="second")
-    assert assign([HEADER, new], cluster="second") == before
+DOUBTFUL = [
+    ("Username,Name", "jsmith,John Smith", "jsmith,Jane Smith"),
+    ("Username,Email", "jsmith,john@a.example", "jsmith,jane@b.example"),
+    ("Username,ID", "jsmith,11111", "jsmith,22222"),
+    ("Username,Name,Email", "jsmith,John Smith,john@a.example", "jsmith,Jane Smith,"),
+]
+
+
+def list_classmates(header):
+    rows = [
+        {"Username": user, "Name": name, "Email": f"{user}@a.example", "ID": number}
+        for user, name, number in (("ada", "Ada King", "73451"), ("jsmith2", "Jo Smith", "28816"))
+    ]
+    return [",".join(row[column] for column in header.split(",")) for row in rows]
+
+
+@pytest.mark.parametrize(("header", "old", "new"), DOUBTFUL)
+def test_user_name_alone_passes_no_account_on_and_delays_no_lock(assign, header, old, new):
+    ada, jo = list_classmates(header)
+    assign([header, old, ada, jo])
+    entries, roster = guests.load(guests.PEOPLE), [header, new, jo]
+    request = {"guests": convert_guests(format_roster(parse_roster("\n".join(roster))))}
+    for _ in range(2):
+        assert [*guests.revoke("first", request)["guests"]["former"]] == ["ada"]
+        with pytest.raises(SystemExit, match="the account jsmith"):
+            assign(roster)
+        assert guests.load(guests.PEOPLE) == entries
+
+
+@pytest.mark.parametrize(("header", "old", "new"), DOUBTFUL)
+@pytest.mark.parametrize("is_same_person", [False, True])
+def test_advice_on_a_doubtful_row_works_in_either_case(assign, header, old, new, is_same_person):
+    others = list_classmates(header)
+    before = assign([header, old, *others])
+    with pytest.raises(SystemExit) as error:
+        assign([header, new, *others])
+    if not is_same_person:
+        user = re.search(r"such as (\w+)", str(error.value))[1]
+        after = assign([header, new.replace("jsmith", user), *others])
+        assert after[user] not in before.values()
+        assert [*guests.list_accounts("first")["former"]] == ["jsmith"]
+    elif both := re.search("enter the name `(.+?)`", str(error.value)):
+        for row in (new.replace("Jane Smith", both[1]), new):
+            assert assign([header, row, *others]) == before
+    else:
+        assert "`Name` column" in str(error.value)
+        for row in (old, new):
+            assert assign([f"{header},Name", f"{row},John Smith", *(f"{one}," for one in others)]) == before
+
+
+@pytest.mark.parametrize(("header", "old", "new"), DOUBTFUL)
+@pytest.mark.parametrize("event", ["removal", "cluster", "class"])
+def test_doubtful_row_gets_a_new_account_once_the_owner_has_left(assign, header, old, new, event):
+    before = assign([header, old], **{"class": "spring"})
+    if event == "removal":
+        assign(0, **{"class": "spring"})
+    options = {"class": "fall" if event == "class" else "spring"}
+    after = assign([header, new], "second" if event == "cluster" else "first", **options)
+    assert {*after.values()}.isdisjoint(before.values())
 
 
 @pytest.mark.parametrize(

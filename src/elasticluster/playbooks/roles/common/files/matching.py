@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import functools
 import hashlib
+import itertools
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from typing import Any, Dict  # noqa: UP035 - for an alias in Python 3.8
 
 Entry = Dict[str, Any]  # noqa: UP006
@@ -154,11 +155,7 @@ class Matcher:
             for person, names in found:
                 best = [name for name in names if name in self._current] or names
                 best = [name for name in best if share_identifier(person, self._entries[name])] or best
-                if best[1:] or (best and best[0] in known):
-                    problem = (
-                        f"cannot tell who owns the account {' or '.join(best)}: add a column `Username` to "
-                        f"the roster, and enter the account of {person.get('name', person['user'])}"
-                    )
+                if problem := self._find_problem(person, best, known):
                     self.held.update(dict.fromkeys(best, problem))
                     self.ambiguous += best
                 else:
@@ -166,6 +163,31 @@ class Matcher:
             left = [person for person, names in found if not names]
         self._hold_skipped(known, [{*row[SKIPPED].split()} for row in rows if SKIPPED in row])
         return {name: known[name] for name in known if name not in self.held}, left
+
+    def _find_problem(self, person: Entry, names: list[str], known: Container[str]) -> str:
+        """Return why a person cannot have the account that fits best, if there is a reason."""
+        if names[1:] or (names and names[0] in known):
+            return (
+                f"cannot tell who owns the account {' or '.join(names)}: add a column `Username` to "
+                f"the roster, and enter the account of {person.get('name', person['user'])}"
+            )
+        if not (names and self._is_unconfirmed(person, names[0])):
+            return ""
+        entry, (key,) = self._entries[names[0]], self._compare(person, names[0])[1]
+        steps = (
+            "restore the old row, with their name in a `Name` column, and run `setup`. Then change it again"
+        )
+        if key == "name":
+            steps = (
+                f"enter the name `{person[key]} ({entry[key]})`, and run `setup`. Then remove the old name"
+            )
+        used = {*self._entries, *(other.get("login") for other in (*self._entries.values(), *self._people))}
+        unused = next(name for name in (f"{names[0]}{n}" for n in itertools.count(2)) if name not in used)
+        return (
+            f"the row of the account {names[0]} has changed from {entry[key]} to {person[key]}, and only the "
+            f"user name is the same. If this is another person, give them a new user name, such as {unused}. "
+            f"If it is the same person, {steps}"
+        )
 
     def _select(self, person: Entry, names: list[str], is_same: Callable[[Entry, str], bool]) -> list[str]:
         """Return the accounts that fit a rule, and are not those of a stranger in another class."""
@@ -191,7 +213,7 @@ class Matcher:
         if entry.get("class") in (person.get("class"), *self._continued) or not has_details(entry):
             return False
         is_claimed = person.get("login") == name and person["words"] == self._words[name]
-        return not (is_claimed or share_identifier(person, entry))
+        return not (is_claimed or share_identifier(person, entry)) or self._is_unconfirmed(person, name)
 
     def _hold_skipped(self, known: dict[str, Entry], traces: list[set[str]]) -> None:
         """Keep the accounts whose rows are still in the roster, although they no longer count as people."""
@@ -211,14 +233,29 @@ class Matcher:
             return not all(compare_words(person["name"], self._entries[name]["name"]))
         return bool(different) and same in ({"login"}, {"id"})
 
+    def _is_unconfirmed(self, person: Entry, name: str) -> bool:
+        """Return whether a detail suggests someone else, and nothing but the user name speaks against it."""
+        entry, (same, different) = self._entries[name], self._compare(person, name)
+        if (
+            same != {"login"}
+            or len(different) != 1
+            or has_same_key(person, entry)
+            or is_reread(person, entry)
+        ):
+            return False
+        if different == {"email"} and person["email"].split("@")[0] == entry["email"].split("@")[0]:
+            return False
+        # Entering the account in a `Username` column is the way to correct a bare address or ID.
+        return ("login" in entry or "name" in entry) and self.is_doubtful(person, name)
+
     def advise(self, person: Entry, unmatched: list[str]) -> tuple[str, str] | None:
         """If an unmatched account may be a new person's after all, return why it is not, and the remedy."""
         unmatched = [name for name in unmatched if not is_in_other_class(person, self._entries[name])]
         for name in unmatched:
             if person.get("login") == name or share_identifier(person, self._entries[name]):
                 return f"their details differ from those of {name}", (
-                    "restore the old row and run `setup`. Then change one detail at a time, keep a word of "
-                    "the name in each step, and run `setup` after each"
+                    "restore the old row and run `setup`. Then change one detail at a time, and run `setup` "
+                    "after each. To change the name, enter both names first, and then remove the old one"
                 )
         for name in sorted(unmatched, key=lambda name: name not in self._current):
             if person["words"] == self._words[name]:
