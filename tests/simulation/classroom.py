@@ -4,6 +4,7 @@ A sequence creates `Classroom`, and adds `TURNS` to its own. The roster is parse
 product's code. The judge knows only who wrote each file, and which account the handout gives each student.
 """
 
+import contextlib
 import itertools
 import json
 import shutil
@@ -50,6 +51,8 @@ class Classroom:
             self._set_up()
             if self._sequence.chance(0.3):
                 self._random.choice([self._back_up, self._restore])()
+            if self._sequence.chance(0.2):
+                self._random.choice([self._add_volume, self._mistake_student])()
 
     def _begin(self):
         world = self._sequence.world
@@ -151,6 +154,37 @@ class Classroom:
             self._seats = [Person({}) for _ in self._seats]
             self._latest, self._classmates = set(), set()
 
+    # Events that must give nobody another's files, and their judges
+
+    def _add_volume(self):
+        """The volume is from a class of strangers with the same UIDs. It may not say who they were."""
+        self._sequence.note("# class: add a volume")
+        node, volume = self._node, self._node.data.resolve().with_name(f"volume-{next(self._numbers)}")
+        current = guests.list_accounts(self._cluster)["current"]
+        files = [node.create(volume / name, uid) for name, uid in current.items()]
+        if self._sequence.chance(0.7):
+            stranger = {"active": True, "cluster": "strangers"}
+            stored = {
+                name: {**stranger, "uid": uid, "name": self._invent("Name")} for name, uid in current.items()
+            }
+            guests.copy_entries(stored, [volume])
+        guests.admit_volume(self._cluster, {"login": "debian", "users": {}}, volume, volume)
+        ids = {number for path in files for number in node.file_owners[path]}
+        assert ids.isdisjoint(user.pw_uid for user in node.users.values()), "a volume's files change hands"
+
+    def _mistake_student(self):
+        """A row keeps only its user name and family name, and the teacher then withdraws the edit."""
+        if "Username" not in self._identifiers:
+            return
+        self._sequence.note("# class: mistake a student")
+        student, before = self._random.choice(self._students), guests.load(guests.PEOPLE)
+        name = f"{self._invent('Name').split()[0]} {student.details['Name'].split()[1]}"
+        row = dict.fromkeys(student.details, "") | {"Name": name, "Username": student.details["Username"]}
+        request = self._build_request({student: row})
+        with contextlib.suppress(SystemExit):
+            guests.assign(self._cluster, request)
+        assert guests.load(guests.PEOPLE) == before, "a doubtful row changes the assignments"
+
     # Backups, and their judge
 
     def _back_up(self):
@@ -175,12 +209,10 @@ class Classroom:
 
     # Setup, and its judge
 
-    def _set_up(self):
-        """Do what the role does. Only the creation of the assigned accounts is simulated."""
+    def _build_request(self, edits):
         node = self._node
-        self._notice_new_class()
         statuses = dict.fromkeys(self._students, "Enrolled") | self._statuses
-        rows = [",".join([*person.details.values(), status]) for person, status in statuses.items()]
+        rows = [",".join([*edits.get(one, one.details).values(), status]) for one, status in statuses.items()]
         self._random.shuffle(rows)
         roster = "\n".join([",".join(["Name", *self._identifiers, "Status"]), *rows])
         self._sequence.note(roster)
@@ -188,6 +220,13 @@ class Classroom:
         request["guests"] = json.loads(format_people(parse_roster(roster).people))
         request["guests"] += convert_guests(len(self._seats))
         request["volumes"] = [str(node.data), *[str(node.home)] * self._keeps_home]
+        return request
+
+    def _set_up(self):
+        """Do what the role does. Only the creation of the assigned accounts is simulated."""
+        node = self._node
+        self._notice_new_class()
+        request = self._build_request({})
         (node.home / guests.DIRECTORY).mkdir(exist_ok=True)
         homes = {home.stat().st_ino: home for home in node.home.iterdir()}
         try:

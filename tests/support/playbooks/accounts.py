@@ -6,7 +6,7 @@ import pwd
 from types import SimpleNamespace
 
 from elasticluster._node.backup import accounts
-from elasticluster.playbooks.roles.common.files import guests, owners
+from elasticluster.playbooks.roles.common.files import added_volumes, guests, owners
 from elasticluster.playbooks.software.roles.jupyterhub.files import passwords
 
 
@@ -34,6 +34,8 @@ class Node:
         for name, value in (files | system).items():
             patch.setattr(owners, name, value)
         patch.setattr(guests, "HOME", self.home)
+        patch.setattr(added_volumes, "list_ids", self._list_ids)
+        patch.setattr(added_volumes, "change_ids", self._change_ids)
         patch.setattr(passwords, "pwd", users)
         for name, value in {"HOME": self.home, "pwd": users, "grp": groups}.items():
             patch.setattr(accounts, name, value)
@@ -76,6 +78,16 @@ class Node:
 
     def _examine(self, path):
         return owners.File(path, *self.file_owners.get(path, (0, 0)), path.is_dir() and not path.is_symlink())
+
+    def _list_files(self, top):
+        return [(path, *ids) for path, ids in self.file_owners.items() if top in path.resolve().parents]
+
+    def _list_ids(self, top):
+        return [{file[position]: str(file[0]) for file in self._list_files(top)} for position in (1, 2)]
+
+    def _change_ids(self, top, uids, gids):
+        for path, uid, gid in self._list_files(top):
+            self.file_owners[path] = uids.get(uid, uid), gids.get(gid, gid)
 
     def _run(self, program, *arguments, **_options):
         options = dict(argument.partition("=")[::2] for argument in arguments)

@@ -613,18 +613,6 @@ def test_assignments_outlive_home_on_a_data_volume(assign, home, tmp_path_factor
     assert after == {**before, "wei2": 20004}
 
 
-@pytest.mark.parametrize("newcomer", ["Ada,a@a.example", "Wei Wu,wei@b.example"])
-def test_added_volume_is_reported_if_its_guests_had_the_same_uids(assign, home, tmp_path_factory, newcomer):
-    volumes = [str(tmp_path_factory.mktemp("data"))]
-    assign(["Wei Li,wei@a.example"], volumes=volumes)
-    shutil.rmtree(home / guests.DIRECTORY)
-    assign([newcomer], "second")
-    assign([newcomer], "second", volumes=volumes)
-    assert f"earlier guests in {volumes[0]}: Wei Li wei@a.example (now " in assign.output
-    assign([newcomer], "second", volumes=volumes)
-    assert "earlier guests" not in assign.output
-
-
 def test_assignments_on_a_volume_are_not_read_or_written_through_a_link(assign, tmp_path_factory):
     data, other = map(tmp_path_factory.mktemp, ("data", "other"))
     (data / guests.DIRECTORY).symlink_to(other)

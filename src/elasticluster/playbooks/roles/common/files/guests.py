@@ -2,11 +2,12 @@
 """Give each guest an account name and a UID that never change, and report them.
 
 The assignments are kept in ``/home``, so that they last as long as the files that they own, whichever
-computer or cluster uses the volume next. Unless ``/home`` is a volume itself, each data volume has a copy.
+computer or cluster uses the volume next. Each data volume has a copy.
 Only the node that serves ``/home`` writes them. If they are lost with that node, its replacement recovers
 the names and UIDs from the accounts that ``recall`` finds on the surviving nodes.
 
 usage: guests.py assign CLUSTER <REQUEST
+       guests.py admit CLUSTER <REQUEST
        guests.py revoke CLUSTER <REQUEST
        guests.py recall CLUSTER USER...
        guests.py list CLUSTER
@@ -21,23 +22,25 @@ import os
 import pwd
 import secrets
 import sys
+import tempfile
 from collections.abc import Callable, Container, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
-from elasticluster.playbooks.nodelib import report, update_file
+from elasticluster.playbooks.nodelib import output, report, update_file
+from elasticluster.playbooks.roles.common.files.added_volumes import AddedVolume
 from elasticluster.playbooks.roles.common.files.classes import (
     Handover,
     add_number,
     choose_class,
     continue_class,
-    get_class,
     list_class_warnings,
 )
 from elasticluster.playbooks.roles.common.files.matching import (
     Entry,
     Matcher,
+    describe,
     guess_owners,
     has_details,
     is_numbered,
@@ -59,6 +62,8 @@ DIRECTORY = ".elasticluster"
 PEOPLE = "guests.json"  # private: it has names and e-mail addresses
 ACCOUNTS = "accounts.json"  # public, because NFS denies root's privileges to the other nodes
 REGISTRY = Path("/var/lib/elasticluster-accounts.json")  # written by the elasticluster_accounts module
+FSTAB = Path("/etc/fstab")
+STAGING = Path("/run")
 
 
 def load(name: str, volume: Path | None = None) -> Any:
@@ -85,23 +90,54 @@ def is_ours(directory: Path) -> bool:
     return directory.is_dir() and not directory.is_symlink() and directory.stat().st_uid == os.geteuid()
 
 
-def load_entries(volumes: list[Path], survey: Survey) -> tuple[dict[str, Entry], list[str]]:
-    """Return the assignments in ``/home``, plus those on the volumes that do not conflict with it.
+def load_copy(volume: Path) -> dict[str, Entry]:
+    return (load(PEOPLE, volume) or {}) if is_ours(volume / DIRECTORY) else {}
 
-    Also return a warning for each volume that was added after its guests' UIDs had gone to others.
-    """
+
+def load_entries(cluster: str, volumes: list[Path], survey: Survey) -> tuple[dict[str, Entry], list[str]]:
+    """Return the assignments in ``/home`` and on the volumes, and a warning for each volume that changed."""
     entries: dict[str, Entry] = load(PEOPLE) or {}
     warnings = []
-    for volume in (volume for volume in volumes if is_ours(volume / DIRECTORY)):
-        stored = load(PEOPLE, volume) or {}
-        if reused := join(find_reused_uids(stored, entries)):
-            warnings.append(
-                f"Other guests have the UIDs, and so own the files, of these earlier guests in {volume}: "
-                f"{reused}. Run `sudo chown -R root: DIRECTORY` on each earlier guest's directory. "
-                f"If this warning repeats, delete {volume / DIRECTORY}."
-            )
+    for volume in volumes:
+        stored = load_copy(volume)
+        if stored and all(entry["cluster"] != cluster for entry in stored.values()):
+            added = AddedVolume(stored, entries, list_users())
+            if changes := added.set_aside(volume.resolve(), volume, {*survey.uids, *survey.gids}):
+                save(PEOPLE, stored, 0o600, volume)
+                warnings += changes
         merge(entries, stored, survey)
     return entries, warnings
+
+
+def admit_volume(cluster: str, request: dict[str, Any], top: Path, mount_point: Path) -> list[str]:
+    """Take the files on a volume, which is mounted at `top` for now, away from the existing accounts."""
+    entries, stored, survey = load(PEOPLE) or {}, load_copy(top), Survey(HOME, ())
+    if any(entry["cluster"] == cluster for entry in stored.values()):
+        return []
+    automatic = {*entries, *(name for name, uid in request["users"].items() if uid is None)}
+    added = AddedVolume(stored, entries, list_users(), automatic - {request["login"]})
+    warnings = added.set_aside(top, mount_point, {*survey.uids, *survey.gids})
+    if warnings and is_ours(top / DIRECTORY):
+        save(PEOPLE, stored, 0o600, top)
+    return warnings
+
+
+def admit(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
+    """Examine each data volume that this node has never mounted, in a directory that only root can enter."""
+    known, warnings = FSTAB.read_text().split() if FSTAB.exists() else [], []
+    for mount_point, uuid in request["volumes"].items():
+        if mount_point == "/home" or f"UUID={uuid}" in known or os.path.ismount(mount_point):
+            continue
+        top = Path(tempfile.mkdtemp(prefix="elasticluster-", dir=STAGING), "volume")
+        top.mkdir()
+        output("mount", f"UUID={uuid}", str(top), timeout=600)
+        try:
+            warnings += admit_volume(cluster, request, top, Path(mount_point))
+        finally:
+            output("umount", str(top), timeout=600)
+            top.rmdir()
+            top.parent.rmdir()
+    return {"changed": bool(warnings), "elasticluster_summary": {"warnings": warnings}}
 
 
 def merge(entries: dict[str, Entry], others: dict[str, Entry], survey: Survey) -> None:
@@ -166,22 +202,10 @@ def select_details(person: Entry) -> Entry:
     return {key: value for key, value in person.items() if key not in ("user", "words", "spare")}
 
 
-def find_reused_uids(earlier: dict[str, Entry], entries: dict[str, Entry]) -> Iterator[str]:
-    """Yield the guests of another cluster whose UIDs belong to different people in `entries`."""
-    holders = {entry["uid"]: (name, entry) for name, entry in entries.items()}
-    for old in earlier.values():
-        name, new = holders.get(old["uid"], ("", old))
-        is_other_number = is_numbered(old) and get_class(new) != get_class(old)
-        is_other = is_other_number or describe(new) != describe(old)
-        is_same_account = "key" in old and old["key"] == new.get("key")
-        if new["cluster"] != old["cluster"] and is_other and not is_same_account:
-            yield f"{describe(old)} (now {name})"
-
-
 def copy_entries(entries: dict[str, Entry], volumes: list[Path]) -> list[str]:
-    """Copy the assignments to volumes that will outlive ``/home``. Return a warning for each failure."""
+    """Copy the assignments to volumes, which may outlive ``/home``. Return a warning for each failure."""
     warnings = []
-    for volume in [] if HOME in volumes or not entries else volumes:
+    for volume in (volume for volume in volumes if entries and volume != HOME):
         try:
             (volume / DIRECTORY).mkdir(mode=0o700, exist_ok=True)
             problem = "" if is_ours(volume / DIRECTORY) else "it is not root's directory"
@@ -344,10 +368,6 @@ def make_private(login: str) -> bool:
     return bool(mode & 0o007)
 
 
-def describe(person: Entry) -> str:
-    return " ".join(person[key] for key in ("name", "email") if key in person) or "another guest"
-
-
 def list_advice(matcher: Matcher, unmatched: list[str], added: dict[str, Entry]) -> Iterator[str]:
     """Yield a warning for each person with a new account who may own one of the `unmatched` ones."""
     for name, person in added.items():
@@ -405,7 +425,9 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     volumes = [*map(Path, request.get("volumes", ()))]
     mount_points = [*map(str, volumes), *request.get("mounts", ())]
     survey = Survey(HOME, mount_points)
-    entries, warnings = load_entries([volume for volume in volumes if volume != HOME], survey)
+    entries, warnings = load_entries(cluster, [volume for volume in volumes if volume != HOME], survey)
+    if warnings:
+        survey = Survey(HOME, mount_points)
     if not entries:
         entries, recovered = recover_entries(cluster, people, request, survey)
         warnings += recovered
@@ -478,8 +500,8 @@ def main(verb: str, cluster: str, *users: str) -> None:
             )
         return report(changed=False, guests=accounts)
     request = json.load(sys.stdin)
-    if verb == "revoke":
-        return report(**revoke(cluster, request))
+    if verb in ("admit", "revoke"):
+        return report(**{"admit": admit, "revoke": revoke}[verb](cluster, request))
     # A resize leaves the guests as they are, because it may come from a computer with an older roster.
     if not (request["is_setup"] if accounts else request["is_enabled"]):
         return report(changed=False)

@@ -78,6 +78,12 @@ def has_details(entry: Entry) -> bool:
     return any(key in entry for key in ("name", *IDENTIFIERS))
 
 
+def describe(person: Entry) -> str:
+    return " ".join(person[key] for key in ("name", "email") if key in person) or str(
+        person.get("login", "another guest")
+    )
+
+
 def is_numbered(entry: Entry) -> bool:
     """Return whether the only details are names such as ``guest01``, which every class uses again."""
     details = [entry[key] for key in ("name", *IDENTIFIERS) if key in entry]
