@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 from tests.support.playbooks.programs import install
 
+from elasticluster._util.remote import bundle_script
 from elasticluster.setup.settings import PLAYBOOKS
 
 pytestmark = pytest.mark.integration
@@ -86,6 +89,27 @@ def test_home_volume_owned_by_a_different_uid_is_rejected(mount: Mount, tmp_path
     assert refused.returncode == 1
     assert refused.stderr.startswith("me ")
     assert (tmp_path / "etc/fstab").read_text() == ""  # or the next boot would mount it
+
+
+@pytest.mark.usefixtures("mount")
+def test_added_volume_loses_a_guests_uid_before_it_is_mounted(tmp_path: Path) -> None:
+    with (tmp_path / "etc/passwd").open("a") as file:
+        print("bob:x:20001:20001::/home/bob:/bin/sh", file=file)
+    (tmp_path / "home/.elasticluster").mkdir()
+    bob = {"name": "Bob", "uid": 20001, "active": True, "cluster": "second"}
+    (tmp_path / "home/.elasticluster/guests.json").write_text(json.dumps({"bob": bob}))
+    (tmp_path / "guests.py").write_text(bundle_script(PROGRAM.with_name("guests.py")))
+    script = f"""
+        mount --bind etc /etc; mount --bind home /home; mount -t tmpfs tmpfs /run; mkdir data
+        mount UUID={UUID} data; touch data/essay; chown 20001:20001 data/essay; umount data
+        {sys.executable} guests.py admit second >&2
+        find data /run -maxdepth 1 -name essay -o -name 'elasticluster*'
+        mount UUID={UUID} data; stat -c %u:%g data/essay
+    """
+    request = json.dumps({"volumes": {str(tmp_path / "data"): UUID}, "users": {}, "login": "me"})
+    command = ["unshare", "--mount", "sh", "-ec", script]
+    done = subprocess.run(command, cwd=tmp_path, input=request, capture_output=True, text=True, check=False)
+    assert done.stdout == "55000:55000\n", done.stderr
 
 
 @pytest.mark.parametrize("comment", ["", " slurm-1f0c2a4e"], ids=["openstack", "ec2"])
