@@ -17,7 +17,8 @@ def test_new_accounts_never_get_the_files_of_lost_ones(engine, user):
 
     def apply(command, *variables, succeeds=True):
         setup = "\n".join(
-            f"global_var_common_{line}" for line in ("login_tools=no", "user_memory=none", *variables)
+            f"global_var_common_{line}"
+            for line in ("login_tools=no", "user_memory=none", "class=lab", *variables)
         )
         cluster = f"compute_nodes=1\nssh_to=frontend\nvolumes={volume}:1:/data"
         configure(user, "debian-13", groups=GROUPS, setup=setup, cluster=cluster)
