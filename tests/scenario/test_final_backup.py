@@ -178,6 +178,38 @@ def test_file_that_changes_during_the_final_backup_gets_into_a_second_one(lab):
     assert (lab.count_backups(), lab.bucket.saved) == (2, {frontend})
 
 
+def test_job_that_keeps_writing_is_suspended_for_the_final_backup(lab):
+    lab.bucket.writers, frontend = {*lab.site.list_running("a", "compute")}, lab.frontend
+    lab.ok("stop a --yes")
+    assert (lab.bucket.saved, lab.bucket.suspended, lab.world.records()) == ({frontend}, set(), {})
+
+
+@pytest.mark.parametrize("way_out", [["resume a", "stop a --yes"], ["stop a --yes --no-backup"]])
+def test_stop_pauses_the_cluster_if_a_file_changes_although_users_are_suspended(lab, way_out):
+    lab.bucket.late_writes = 4
+    for _ in range(2):
+        lab.assert_kept(result := lab.run("stop a --yes"))
+        assert "/home/ada/notes" in result.output
+    assert "has failed" not in lab.run("status a").output
+    for command in way_out:
+        lab.ok(command)
+    assert not lab.world.records()
+
+
+def test_force_names_a_file_that_keeps_changing(lab):
+    lab.bucket.late_writes = 4
+    assert "/home/ada/notes" in lab.ok("stop a --yes --force")
+    assert (lab.count_backups(), lab.world.records()) == (2, {})
+
+
+def test_with_block_pauses_its_cluster_if_a_file_keeps_changing(new):
+    new.ok("list")
+    new.bucket.late_writes = 4
+    with pytest.raises(BackupError, match="/home/ada/notes"), elasticluster.start("a"):
+        pass
+    new.assert_kept(new.run("stop a --yes"))
+
+
 def test_cluster_with_its_record_on_the_frontend_is_stopped_after_a_pause(new):
     new.world.config["cluster/a"] |= {"compute_nodes_max": 3, "autoscaler": "managed"}
     new.ok("start a")

@@ -15,8 +15,10 @@ from tests.simulation.data import ACCIDENT
 from tests.simulation.site import RUNNING, STOPPED, TERMINATED
 from tests.simulation.world import KILLED
 
+from elasticluster._node import NODE_PROGRAMS
 from elasticluster._node.backup import main, schedule
 from elasticluster._node.backup.repository import PROGRESS, BackupError, Settings, Snapshot
+from elasticluster._util.remote import build_script_argv
 from elasticluster.cluster._access import backup_listing
 from elasticluster.engine.backups import PROGRAM
 from elasticluster.setup.backups import build_node_settings
@@ -43,12 +45,14 @@ class Bucket:
         made: the writer of every snapshot, and whether it is whole.
         fault: strikes each backup.
         late_writes: the number of further backups during which a user changes a file that was already read.
+        writers: the instances on which a user's process keeps writing, unless it is `suspended`.
         saved: the instances whose files are all in a snapshot.
     """
 
     def __init__(self):
         self.snapshots, self.made, self.fault, self.violations = {}, {}, None, []
         self.late_writes, self.saved = 0, set()
+        self.writers, self.suspended = set(), set()
         self._numbers, self._settings, self._writer = itertools.count(), None, None
 
     @contextlib.contextmanager
@@ -74,7 +78,7 @@ class Bucket:
         self.snapshots[key] = Snapshot(key, time.time(), settings.cluster, settings.series, paths[:-1], False)  # noqa: FBT003
         self.snapshots[key] = self.snapshots[key]._replace(uuid=settings.uuid)
         self.made[key] = self._writer, self.fault != UNREADABLE
-        if self.late_writes or self.fault:
+        if self.late_writes or self.fault or self.writers - self.suspended:
             self.saved.discard(self._writer)
         else:
             self.saved.add(self._writer)
@@ -123,8 +127,13 @@ class Servers:
         patch.setattr(schedule, "deliver", lambda _url, payload: self.sent.append(payload))
         patch.setattr(schedule.log, "disabled", True)
 
+        suspend = build_script_argv(NODE_PROGRAMS / "suspend.py")
+
         def answer(_runner, target, command, seconds):
             reply = output(target, command, seconds)  # fails unless the node is up
+            if command.argv[:-1] == suspend:
+                signal = self.bucket.suspended.add if int(command.argv[-1]) else self.bucket.suspended.discard
+                signal(target.instance_id)
             if any("-newerct" in word for word in command.argv):
                 return "" if target.instance_id in self.bucket.saved else "/home/ada/notes\n"
             return json.dumps(self._answer(target, command)) if PROGRAM in command.argv else reply
@@ -188,7 +197,7 @@ class Backups:
         for _ in range(3):
             sequence.run_command("start a")
             bucket.fault = sequence.random.choice([None, None, None, OUTAGE, POWER_FAILURE, UNREADABLE])
-            bucket.late_writes = sequence.random.choice([0, 0, 0, 1, 2])
+            bucket.late_writes = sequence.random.choice([0, 0, 1, 2, 4])
             sequence.note(f"# fault of the backups: {bucket.fault}, late writes: {bucket.late_writes}")
             if server := self._find_server():
                 sequence.random.choice(events)(server)
@@ -199,7 +208,6 @@ class Backups:
         """From now on, judge every command and every deletion, also those of the other turns."""
         sequence, site, bucket = self._sequence, self._site, self._servers.bucket
         set_state, observe, execute = site.set_state, sequence.observe, sequence.execute
-        ignored = []  # the late writes to a running cluster, of which `stop` may only warn
 
         def change(key, state, cause):
             record = self._find_cluster(key)
@@ -207,8 +215,7 @@ class Backups:
                 if "run" in cause and key in bucket.saved:
                     site.violations.append("a run's cluster makes a final backup")
                 elif cause & {"stop", "with"} and key not in bucket.saved and not record.runs:
-                    has_raced = site.is_running(key) and len(bucket.list_good(key)) >= known.get(key, 0) + 2
-                    (ignored if has_raced else site.violations).append("files are lost that are in no backup")
+                    site.violations.append("files are lost that are in no backup")
             elif record and site.is_running(key) and state is not RUNNING:
                 bucket.saved -= {key} if jobs & {node.instance_id for node in record.nodes} else set()
             set_state(key, state, cause)
@@ -220,11 +227,7 @@ class Backups:
         def execute_and_judge(command, action, *, prints=True):
             jobs.clear()
             jobs.update(sequence.nodes.jobs & sequence.state.running)
-            known.update({key: len(bucket.list_good(key)) for key in sequence.state.running})
             step = execute(command, action, prints=prints)
-            if ignored and prints and step.result.code != KILLED:
-                assert "may lack the last changes" in step.result.output, ignored[0]
-            ignored.clear()
             if (
                 "was not stopped" in step.result.output
                 and sequence.is_reliable
@@ -236,7 +239,7 @@ class Backups:
                 )
             return step
 
-        jobs, known, patch = set(), {}, sequence.world._patch
+        jobs, patch = set(), sequence.world._patch
         patch.setattr(site, "set_state", change)
         patch.setattr(sequence, "observe", observe_and_write)
         patch.setattr(sequence, "execute", execute_and_judge)
@@ -285,8 +288,9 @@ class Backups:
     def _stop(self, _server):
         sequence = self._sequence
         option = sequence.random.choice(["", "", "--backup", *sorted(WAIVERS)])
+        keeps_changing = self._servers.bucket.late_writes >= 4  # also while the users are suspended
         result = sequence.run(f"stop a --yes {option}", sequence.draw_crash()).result
-        if option in WAIVERS or not self._servers.bucket.fault:
+        if option in WAIVERS or not (self._servers.bucket.fault or keeps_changing):
             assert result.code in (0, KILLED), "`stop` does not get through"
 
     def _pause_and_stop(self, server):

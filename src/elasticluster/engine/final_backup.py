@@ -6,10 +6,15 @@ not run since.
 
 from __future__ import annotations
 
+import contextlib
+import logging
+from collections.abc import Iterator
 from dataclasses import dataclass
 
+from elasticluster._node import NODE_PROGRAMS
 from elasticluster._util.parsing import format_duration
-from elasticluster._util.remote import RemoteCommand, isolate
+from elasticluster._util.pool import run_all
+from elasticluster._util.remote import RemoteCommand, build_script_argv, isolate
 from elasticluster._util.replies import decode_reply
 from elasticluster.engine._accounting.spans import BILLED
 from elasticluster.engine.account import list_cluster_instances
@@ -33,12 +38,16 @@ from elasticluster.exceptions import ElastiClusterError
 from elasticluster.model import ClusterRecord, InstanceState, NodeRecord, NodeState, PauseBackup
 from elasticluster.naming import printable
 
+log = logging.getLogger("elasticluster")
+
 BRIEF_SECONDS = 1800
 """How long a backup may delay a shutdown that happens in any case."""
 FULL_SECONDS = 2 * 86400
 """The node itself ends a backup within a day, but an earlier one may have to finish first."""
 
 _PASSES = 2
+_SUSPEND_TIMEOUT = 90  # seconds for each node
+_WORKERS = 32
 _FIND_CHANGE = 'find -H "$@" -xdev ! -type d -newerct "@$0" -print -quit 2>/dev/null; exit 0'
 
 
@@ -125,15 +134,42 @@ def back_up_before_pause(server: Server, context: Context) -> PauseBackup:
     return PauseBackup(began=status.last_success, id=status.backup, doubt=doubt)
 
 
-def back_up_before_stop(server: Server, context: Context, seconds: float) -> str:
-    """Make a backup of a server that may be running. Return why that has failed, or an empty string."""
+def back_up_before_stop(server: Server, context: Context, *, is_required: bool) -> PauseBackup:
+    """Make a backup of a server that may be running, and return its outcome.
+
+    If files keep changing, a required backup is repeated while the users' processes are suspended. It then
+    has all that they would have saved if the stop had ended them at that moment.
+    """
     try:
-        _, changed = _back_up(server, context, seconds)
+        status, changed = _back_up(server, context, FULL_SECONDS if is_required else BRIEF_SECONDS)
+        if changed and is_required and not server.cluster.uses_existing_hosts:
+            context.tell(Notice(f"Suspending jobs and users' programs, because {changed} keeps changing."))
+            with _suspend_users(server.cluster, context):
+                status, changed = _back_up(server, context, BRIEF_SECONDS)
     except ElastiClusterError as error:
-        return _describe_error(error)
-    if changed:
-        context.tell(Warned(f"The backup may lack the last changes to files in use, such as {changed}."))
-    return ""
+        return PauseBackup(error=_describe_error(error))
+    doubt = f"{changed} kept changing during the final backup" if changed else ""
+    return PauseBackup(began=status.last_success, id=status.backup, doubt=doubt)
+
+
+@contextlib.contextmanager
+def _suspend_users(cluster: ClusterRecord, context: Context) -> Iterator[None]:
+    """A node that does not answer is skipped. If it still writes, the backup's own check notices."""
+    key = context.store.key_pair(cluster)
+    nodes = [node for node in cluster.nodes if node.usable and node.address and node.host_keys]
+
+    def suspend(node: NodeRecord, seconds: int) -> None:
+        command = RemoteCommand(build_script_argv(NODE_PROGRAMS / "suspend.py", [seconds]), root=True)
+        try:
+            context.prober.output(build_ssh_target(cluster, node, key), command, _SUSPEND_TIMEOUT)
+        except ElastiClusterError as error:
+            log.debug("Could not signal the users' processes on %s: %s", node.name, error.message)
+
+    try:
+        run_all(lambda node: suspend(node, BRIEF_SECONDS), nodes, _WORKERS)
+        yield
+    finally:  # the nodes may outlive this command
+        run_all(lambda node: suspend(node, 0), nodes, _WORKERS)
 
 
 def _describe_error(error: ElastiClusterError) -> str:

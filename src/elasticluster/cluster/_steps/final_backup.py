@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._access.backups import find_server
@@ -11,7 +11,7 @@ from elasticluster.engine import final_backup
 from elasticluster.engine.events import Warned
 from elasticluster.engine.final_backup import Server
 from elasticluster.exceptions import BackupError, ElastiClusterError
-from elasticluster.model import ClusterRecord
+from elasticluster.model import ClusterRecord, PauseBackup
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,18 +19,18 @@ class Obstacle:
     """Why a cluster must not be destroyed.
 
     Attributes:
-        error: why its final backup has failed; empty if it could not make one, because it is not running.
+        backup: the outcome of its final backup; None if it could not make one, because it is not running.
     """
 
     reason: str
-    error: str = ""
+    backup: PauseBackup | None = None
     is_cluster_billed: bool
 
     def build_error(self, cluster: ClusterRecord, state: str = "It is paused.") -> BackupError:
         name = cluster.name
         effect = "release its hosts" if cluster.uses_existing_hosts else "destroy it and its data"
         hints = [f"To {effect} without a final backup: {CommandLine('stop', name, '--no-backup')}"]
-        if cluster.paused or not self.error:
+        if cluster.paused or not self.backup:
             hints.insert(0, f"To back it up, resume it and stop it again: {CommandLine('resume', name)}")
         return BackupError(
             f"Cluster '{name}' was not stopped, because {self.reason}. {state}", hint="\n".join(hints)
@@ -113,9 +113,17 @@ class FinalBackup:
         return Obstacle(reason=reason, is_cluster_billed=server.is_cluster_billed)
 
     def _back_up(self, server: Server) -> Obstacle | None:
-        seconds = final_backup.FULL_SECONDS if self._is_required(server) else final_backup.BRIEF_SECONDS
-        if not (error := final_backup.back_up_before_stop(server, self._handle.context(), seconds)):
+        context = self._handle.context()
+        backup = final_backup.back_up_before_stop(server, context, is_required=self._is_required(server))
+        if backup.error:
+            if not server.is_listed:
+                backup = replace(backup, error=f"the instance of {server.node.name} no longer exists")
+            reason = f"its final backup has failed: {backup.error}"
+        elif not backup.doubt:
             return None
-        error = error if server.is_listed else f"the instance of {server.node.name} no longer exists"
-        reason = f"its final backup has failed: {error}"
-        return Obstacle(reason=reason, error=error, is_cluster_billed=server.is_cluster_billed)
+        elif server.cluster.uses_existing_hosts:
+            context.tell(Warned(f"{backup.doubt}. Its last changes may be only on the hosts."))
+            return None
+        else:
+            reason = f"it has changes that are in no backup ({backup.doubt})"
+        return Obstacle(reason=reason, backup=backup, is_cluster_billed=server.is_cluster_billed)

@@ -266,7 +266,7 @@ def _back_up_or_keep(handle: Handle, backup: FinalBackup, names: Collection[str]
         everyone = [node.name for node in handle.record.nodes]
         try:
             with operation(handle, "pause"):
-                _pause(handle, everyone, PauseBackup(error=obstacle.error) if obstacle.error else None)
+                _pause(handle, everyone, obstacle.backup)
             state = "It was paused instead, which ended any running jobs."
         except ElastiClusterError as error:
             state = f"It is still billed, because it could not be paused: {error.message}"
