@@ -16,7 +16,7 @@ from tests.support.providers.orders import Order, Orders
 
 from elasticluster._util.pool import run_all
 from elasticluster.engine.events import Event, Warned, ignore
-from elasticluster.engine.ports import CloudProvider
+from elasticluster.engine.ports import CloudProvider, RevocationError
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.naming import new_uuid
 from elasticluster.providers.common.firewall import get_allowed_groups, get_allowed_networks
@@ -263,7 +263,7 @@ def test_provider_that_ignores_the_security_group_setting_warns_about_it(
 
 
 @on(*WITH_KEYS)
-def test_narrowing_the_ssh_from_setting_revokes_the_old_rule_or_warns_if_it_cannot(
+def test_narrowing_the_ssh_from_setting_revokes_the_old_rule_or_fails_if_it_cannot(
     orders: Orders, cloud: CloudOfOthers, caplog: pytest.LogCaptureFixture
 ) -> None:
     order = orders.new()
@@ -282,7 +282,7 @@ def test_narrowing_the_ssh_from_setting_revokes_the_old_rule_or_warns_if_it_cann
     assert "0.0.0.0/0" in caplog.text
     if isinstance(cloud, Ec2):
         cloud.server.inject("RevokeSecurityGroupIngress", "UnauthorizedOperation", status=403)
-        assert "0.0.0.0/0" in apply("192.0.2.7")
-        assert "0.0.0.0/0" in caplog.text
+        with pytest.raises(RevocationError, match=r"0\.0\.0\.0/0"):
+            apply("192.0.2.7")
     assert apply("192.0.2.7") == {"192.0.2.7/32"}
     assert "0.0.0.0/0" in caplog.text

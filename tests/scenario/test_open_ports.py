@@ -103,3 +103,15 @@ def test_manual_rule_for_another_port_is_kept(world):
     del world.config["cluster/a/frontend"]
     world.ok("start a")
     assert list_open(world) == {("tcp", 443, OFFICE)}
+
+
+@pytest.mark.parametrize("cloud", params("ec2"))
+def test_start_command_fails_while_the_cloud_refuses_to_revoke_ssh_access(world):
+    del world.config["cluster/a/frontend"]
+    world.ok("start a")
+    world.config["cloud/test"]["ssh_from"] = OFFICE
+    for command, code in (("start a", 69), ("resize --add 1:compute a", 0), ("start a", 69)):
+        world.cloud.server.inject("RevokeSecurityGroupIngress", "UnauthorizedOperation", status=403)
+        result = world.run(command)
+        assert (result.code, f"still allows SSH from {HOME}" in result.output) == (code, True)
+    assert "still allows" not in world.ok("start a")

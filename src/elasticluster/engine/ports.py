@@ -23,7 +23,7 @@ from elasticluster.engine.interfaces.limits import PowerOffEffect, PowerOffRules
 from elasticluster.engine.interfaces.quotas import Quota
 from elasticluster.engine.interfaces.storage import IdentityKey, LocalDisks
 from elasticluster.engine.interfaces.systems import Ask, SizeLookup, StoredData, SystemStatus
-from elasticluster.exceptions import CloudProviderError, UnsupportedError
+from elasticluster.exceptions import CloudProviderError, SecurityGroupError, UnsupportedError
 from elasticluster.model import (
     ClusterRecord,
     ComponentRef,
@@ -482,6 +482,10 @@ class IdentityProvider(Protocol):
     def release_identity(self, cluster: str) -> None:
         """Detach and delete the identities that ElastiCluster created for a cluster UUID. Idempotent."""
         return
+
+
+class RevocationError(SecurityGroupError):
+    """`CloudProvider.prepare` has done everything, except to delete rules that allow too much."""
 
 
 class CloudProvider(

@@ -14,7 +14,7 @@ from elasticluster.engine import flavors
 from elasticluster.engine._accounting.observe import note_failed_starts
 from elasticluster.engine.account import list_cluster_instances, record_account
 from elasticluster.engine.configure import StartOptions, configure
-from elasticluster.engine.events import Phase
+from elasticluster.engine.events import Phase, Warned
 from elasticluster.engine.evidence import record_lost_instances
 from elasticluster.engine.holds import recover_jobs
 from elasticluster.engine.images.cache import apply_cached_images, fill_cache
@@ -36,6 +36,7 @@ from elasticluster.engine.managed import identity
 from elasticluster.engine.managed.placement import check_frontend
 from elasticluster.engine.operation import Context, Operation, update_from_instance
 from elasticluster.engine.plan import Batch, StartPlan, plan_start
+from elasticluster.engine.ports import RevocationError
 from elasticluster.engine.preflight import run_preflight
 from elasticluster.engine.rollback import delete_record, rollback
 from elasticluster.engine.setup_job import check_sizes
@@ -241,7 +242,12 @@ def create_missing(
     if caching or not operation.starting:
         requests = apply_cached_images(operation, requests)
     operation.preparing = True
-    provider.prepare(operation.cluster, key)
+    try:
+        provider.prepare(operation.cluster, key)
+    except RevocationError as error:
+        if operation.starting:
+            raise
+        operation.context.tell(Warned(error.message))  # whoever adds workers has not asked for that change
     _clear_for_creation(operation, plan)
     commit_limits(operation, plan)
     rebooted = reboot_survivors(operation, plan)

@@ -6,6 +6,7 @@ of the operation writes the record.
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Collection, Mapping
 from concurrent.futures import Future
 from dataclasses import replace
@@ -33,6 +34,7 @@ from elasticluster.engine.limits.enforce import relax_budget
 from elasticluster.engine.limits.reconcile import bills_stopped, count_builders
 from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import list_builders
+from elasticluster.engine.ports import RevocationError
 from elasticluster.engine.setup_job import make_setup_job
 from elasticluster.engine.ssh_targets import gateway
 from elasticluster.engine.volumes.attach import attach_volumes
@@ -94,7 +96,8 @@ class WorkerImages:
         try:
             self._delete_earlier_builders()
             if plan.recipes and not operation.preparing:
-                context.provider.prepare(operation.cluster, context.store.key_pair(operation.cluster))
+                with contextlib.suppress(RevocationError):  # only `start` applies `ssh_from`
+                    context.provider.prepare(operation.cluster, context.store.key_pair(operation.cluster))
         except CloudProviderError as error:
             plan.abandon(error.message)
         for number, (kind, recipe) in enumerate(plan.recipes.items(), start=1):

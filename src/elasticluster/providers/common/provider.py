@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any, TypeVar
 
 from elasticluster.engine.launch.create import build_cluster_tags
-from elasticluster.engine.ports import Created
+from elasticluster.engine.ports import Created, RevocationError
 from elasticluster.exceptions import (
     CloudProviderError,
     FlavorError,
@@ -101,6 +101,7 @@ class CommonCloudProvider(AbstractCloudProvider):
     def __init__(self, cloud: CloudClient[Any], **config: Any) -> None:
         super().__init__(**config)
         self._cloud = cloud
+        self._unrevoked: RevocationError | None = None  # raised once `prepare` has done everything else
         self._launch_only = bool(config.get("launch_only"))
         if self._launch_only:
             cloud.denial_hint = _AUTOSCALER_HINT
@@ -168,6 +169,9 @@ class CommonCloudProvider(AbstractCloudProvider):
                 idle = {ip.machine for ip in self._addresses.list_all(cluster.uuid) if not ip.attachment}
                 gone = idle - {machine.id for machine in self._machines.look_up(idle)}
                 self._addresses.release(dict.fromkeys(gone, cluster.uuid))
+            error, self._unrevoked = self._unrevoked, None
+            if error:
+                raise error
 
     def node_vars(self, node_flavor: str) -> Mapping[str, Json]:
         """Return the smallest CPU, memory and GPU sizes among a node's candidate flavors.
@@ -448,7 +452,7 @@ class CommonCloudProvider(AbstractCloudProvider):
         if not cluster.nodes or any(not spec.security_group for spec in cluster.specs):
             ssh_from = parse_string_list(self.config.get("ssh_from"))
             networks = ssh_sources(ssh_from, self._cloud.url)
-            self._shared.prepare_group(
+            self._unrevoked = self._shared.prepare_group(
                 cluster, networks, self._find_network(cluster), configured=bool(ssh_from)
             )
             if not ssh_from:

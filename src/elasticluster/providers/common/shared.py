@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import logging
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,6 +11,7 @@ from typing import Any
 from elasticluster.engine.events import Listener, Warned, ignore
 from elasticluster.engine.launch.create import build_cluster_tags
 from elasticluster.engine.operation import is_bake
+from elasticluster.engine.ports import RevocationError
 from elasticluster.exceptions import CloudProviderError, KeypairError, SecurityGroupError, UnsupportedError
 from elasticluster.model import ClusterRecord, InstanceRequest, KeyPair, NodeSpec, OpenPorts, Resource, Tags
 from elasticluster.naming import object_name
@@ -36,8 +36,6 @@ from elasticluster.providers.common.lookup import select_by_id_or_name
 from elasticluster.providers.common.ownership import delete_owned
 from elasticluster.providers.common.public_keys import PublicKey
 from elasticluster.providers.common.tags import shared_name
-
-log = logging.getLogger("elasticluster")
 
 GROUP, KEY = "security group", "key pair"
 
@@ -142,11 +140,14 @@ class SharedResources(ABC):
 
     def prepare_group(
         self, cluster: ClusterRecord, networks: Sequence[str], network: str = "", *, configured: bool = False
-    ) -> None:
+    ) -> RevocationError | None:
         """Ensure that the cluster's security group exists and has the required rules.
 
         It admits `networks` to SSH and the cluster's open ports, and allows all traffic between members. If
         the networks were `configured` in ``ssh_from``, all others lose their access.
+
+        Returns:
+            the error if they still have it. The group is usable all the same.
         """
         group = self._cloud.find_or_make(
             lambda: self.find_cluster_group(cluster.uuid),
@@ -170,9 +171,14 @@ class SharedResources(ABC):
             try:
                 self.delete_rules(group, [current[source] for source in revoked])
             except CloudProviderError as error:  # e.g. an IAM policy written for an earlier release
-                log.warning("The cluster still allows SSH from %s. %s", ", ".join(revoked), error)
-            else:
-                report_revoked(revoked)
+                return RevocationError(
+                    f"The cluster still allows SSH from {', '.join(revoked)}, which `ssh_from` does not "
+                    f"list. {error.message}",
+                    hint=f"{error.hint}\nOnce the rules can be deleted, run the command again. To keep them "
+                    "instead, add their networks to `ssh_from`.".strip(),
+                )
+            report_revoked(revoked)
+        return None
 
     def allow_ssh(self, cluster: str, networks: Sequence[str]) -> None:
         """Admit additional networks to a cluster's SSH port and open ports."""
