@@ -18,6 +18,7 @@ from elasticluster.config.inputs import find_problems
 from elasticluster.engine.ssh_targets import build_ssh_target
 from elasticluster.exceptions import ClusterLocked, ConfigurationError, CredentialsError, ReadinessError
 from elasticluster.model import InstanceState
+from elasticluster.ssh.probe import SshProber
 
 
 class Managed:
@@ -147,9 +148,29 @@ def test_metadata_service_is_firewalled_on_a_replacement_frontend_before_its_fir
     assert next(iter(managed.requests)) == "protect"
 
 
-def test_start_command_warns_if_the_metadata_service_cannot_be_firewalled_before_setup(world, managed):
+def test_nothing_is_set_up_until_the_metadata_service_is_firewalled(world, managed):
     managed.replies["protect"] = ReadinessError("apt-get failed")
-    assert "apt-get failed" in world.ok("start a")
+    for command in ("start a", "setup a", "resize a --add 1:compute"):
+        result = world.run(command)
+        assert (result.code, "apt-get failed" in result.output) == (1, True), result.output
+        assert not world.nodes.mounts  # every setup leaves an entry
+    managed.replies = {}
+    world.ok("start a")
+    assert managed.frontends.can_scale(managed.frontend)
+
+
+def test_metadata_rule_is_installed_from_the_package_mirror(world, managed):
+    managed.template["global_var_common_package_mirror"] = mirror = "http://mirror.example/debian"
+    managed.replies["protect"], output = ReadinessError("apt-get failed"), SshProber.output
+
+    def bootstrap(target, command, seconds):
+        if mirror in command.argv:
+            assert not world.nodes.mounts
+            managed.replies.clear()
+        return output(target, command, seconds)
+
+    world._patch.setattr(SshProber, "output", staticmethod(bootstrap))
+    world.ok("start a")
     assert managed.frontends.can_scale(managed.frontend)
 
 

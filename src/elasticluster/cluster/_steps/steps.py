@@ -134,7 +134,7 @@ def grow(handle: Handle, names: Collection[str], options: StartOptions) -> Repor
             _check_setup(handle, options)
             if handle.stored:  # the existing workers would not mount new volumes, so those await a setup
                 handle.amend(volumes=handle.stored.volumes)
-            context = files.substitute(handle.context())
+            context = hooks.guard(files.substitute(handle.context()))
             if waiting := files.describe_waiting():
                 handle.listener(Warned(waiting))
             elif _sets_up(options):
