@@ -773,6 +773,7 @@ class ClusterRecord(_NodeIndex):
         kept_files: set if the cluster exists only because the ``with`` block that created it has failed.
         config_files: the main configuration files that its template is read from; empty if they are unknown.
         template_counts: the template's node counts when it was first read, which tell an edit from a resize.
+        rosters: the paths, as the template writes them, from which the guests came; None if they are unknown.
     """
 
     uuid: str
@@ -826,6 +827,7 @@ class ClusterRecord(_NodeIndex):
     kept_files: KeptFiles | None = None
     config_files: tuple[str, ...] = ()
     template_counts: Mapping[str, int] = field(default_factory=dict)
+    rosters: tuple[str, ...] | None = None
 
     @property
     def paused(self) -> bool:

@@ -179,6 +179,7 @@ class TemplateResolver:
             cloud=cloud,
             cloud_available=is_available(cloud.type),
             setup=setup.resolve(login, logins) if setup else ComponentRef(type=""),
+            rosters=setup.list_rosters() if setup else {},
             login=login,
             kinds=kinds,
             limits=limits,

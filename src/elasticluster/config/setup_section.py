@@ -114,6 +114,11 @@ class SetupSection:
         }
         return ComponentRef(type=provider, args=args, section=self._setup.name.partition("/")[2])
 
+    def list_rosters(self) -> dict[str, str]:
+        """Return the path of each kind's roster, as it is written."""
+        found = {kind: merge_variables(self._setup, self._cluster, kind).get(GUESTS) for kind in self._kinds}
+        return {kind: entry.text for kind, entry in found.items() if entry and names_roster(entry.text)}
+
     def _resolve_variables(self, kind: str, settings: Settings | None) -> dict[str, str]:
         entries = merge_variables(self._setup, self._cluster, kind)
         values = {

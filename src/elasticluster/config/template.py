@@ -55,6 +55,7 @@ class Template:
         extra: ``thread_pool_max_size`` and ``volumes``, if set.
         autoscaler: the managed autoscaler's settings, or None if the user runs `autoscale`.
         bake_workers: whether a cluster builds its own image for each elastic kind.
+        rosters: the path of each kind's roster, as it is written.
     """
 
     name: str
@@ -75,6 +76,7 @@ class Template:
     node_storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     backup: BackupTarget | None = None
     notify_url: str | None = field(default=None, repr=False)
+    rosters: Mapping[str, str] = field(default_factory=dict)
     warnings: tuple[Problem, ...] = field(default=(), compare=False)
 
     @property
@@ -91,6 +93,9 @@ class Template:
         from elasticluster.setup.accounts import count_guests
 
         return any(map(count_guests, self.setup.args.get("environment_vars", {}).values()))
+
+    def list_rosters(self) -> tuple[str, ...]:
+        return tuple(sorted({*self.rosters.values()}))
 
     def to_record(self, name: str = "") -> ClusterRecord:
         """Return the record for a new cluster.
@@ -123,6 +128,7 @@ class Template:
             backup=self.backup,
             bake_workers=self.bake_workers,
             notify_url=self.notify_url,
+            rosters=self.list_rosters(),
         )
 
     def with_counts(self, counts: Mapping[str, int]) -> Self:

@@ -92,7 +92,7 @@ def _list_version_10(cluster: dict[str, Json]) -> _Additions:
     yield cluster, {"kept_files": None}
     yield from ((run, {"id": ""}) for key in ("runs", "kept_runs") for run in _find(cluster, key))
     yield cluster, {"pause_backup": None}
-    yield cluster, {"config_files": [], "template_counts": {}}
+    yield cluster, {"config_files": [], "template_counts": {}, "rosters": None}
     for run in (*_find(cluster, "runs"), *_find(cluster, "kept_runs")):
         yield run, {"is_command": False, "each": "", "env_names": [], "directives": [], "repeats_all": False}
         yield run, {"environment": ""}

@@ -34,6 +34,7 @@ from elasticluster.engine.inspection.summary import was_set_up
 from elasticluster.engine.plan import FlavorChange
 from elasticluster.engine.start import read_start_plan
 from elasticluster.engine.volumes.attach import merge_volumes
+from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, Login, NodeSpec, VolumeSpec
 
 log = logging.getLogger("elasticluster")
@@ -91,7 +92,7 @@ def plan_edits(
         overrides: replaces the cluster's overrides.
 
     Raises:
-        ConfigurationError: the template is invalid.
+        ConfigurationError: the template is invalid, or names a new roster that does not exist.
         ClusterConflict: the template now uses a different cloud, but the cluster still has instances.
     """
     record = handle.record
@@ -104,12 +105,11 @@ def plan_edits(
     merged = replace(merge_template(record, template), overrides=overrides)
     if not scope.resizes:
         merged = _remember_origin(merged, template, creator.config_files)
-    for path in {*find_missing_rosters(template.setup).values()} - {
-        *find_missing_rosters(merged.setup).values()
-    }:
-        log.warning("The roster '%s' was not found, so the cluster keeps its guests.", path)
+    _check_rosters(merged, template)
     kept = merged if full_setup and not scope.resizes else _defer_edits(merged, record, scope)
     kept = _update_waiting_edit(kept, record, scope)
+    if kept.setup == template.setup:
+        kept = replace(kept, rosters=template.list_rosters())
     draft = Draft(handle, kept, template.cloud)
     secrets = {*clouds.secret_names(template.cloud), *creator.configuration.secret_names(template.name)}
     found = differences(replace(record, login=_with_keys(record.login, merged.login)), template, secrets)
@@ -139,6 +139,20 @@ def plan_edits(
     if scope is not Scope.CLUSTER:
         edits = _keep_open_ports(edits, record)
     return _track_pending(edits)
+
+
+def _check_rosters(merged: ClusterRecord, template: Template) -> None:
+    """Let the stored guests stand in for a missing roster, but only if they came from that path."""
+    missing, unreplaced = find_missing_rosters(template.setup), find_missing_rosters(merged.setup)
+    paths = {path: template.rosters.get(kind) for kind, path in missing.items() if kind not in unreplaced}
+    for path, written in paths.items():
+        if merged.rosters is not None and written not in merged.rosters:
+            raise ConfigurationError(
+                f"The roster '{path}' was not found, and the guests of cluster '{merged.name}' "
+                "did not come from it.",
+                hint="Correct the path in `common_guests`, or put the roster there.",
+            )
+        log.warning("The roster '%s' was not found, so the cluster keeps its guests.", path)
 
 
 def describe_missing_template(record: ClusterRecord, creator: TemplateSource) -> str:
