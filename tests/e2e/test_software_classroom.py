@@ -97,6 +97,7 @@ def classroom(new_user, engine, gateway):
             f"frontend_var_jupyterhub_https_port={port}",
             *(f"open_ports={port}", "volumes=class-test:1:/home", "pause_when_idle=10h", "image_cache_gb=0"),
             *("global_var_slurm_accounting=no", "global_var_slurm_mpi=no", "scale_down_after=1h"),
+            "global_var_slurm_user_limits={}",  # they need accounting
         ]
         options = ["--name=physics", "--system=classroom", f"--image={hub_image(engine.api)}"]
         teacher.ok("init", "docker", *options, *(f"--set={setting}" for setting in settings))

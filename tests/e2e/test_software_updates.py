@@ -84,6 +84,7 @@ class Course:
             f"frontend_var_jupyterhub_https_port={port}",
             *(f"open_ports={port}", "image_cache_gb=0", "scale_down_after=1h"),
             *("global_var_slurm_accounting=no", "global_var_slurm_mpi=no"),
+            "global_var_slurm_user_limits={}",  # they need accounting
         ]
         options = ["--name=lab", "--system=classroom", f"--image={image}"]
         self.run_release("init", "docker", *options, *(f"--set={setting}" for setting in settings))

@@ -43,6 +43,7 @@ def test_class_keeps_its_accounts_passwords_and_files(new_user, engine, tmp_path
         f"frontend_var_jupyterhub_https_port={port}",
         *(f"open_ports={port}", "image_cache_gb=0"),
         *("global_var_slurm_accounting=no", "global_var_slurm_mpi=no"),
+        "global_var_slurm_user_limits={}",  # they need accounting
     ]
     options = ["--name=physics", "--system=classroom", f"--image={hub_image(engine.api)}"]
     run_release("init", "docker", *options, *(f"--set={setting}" for setting in settings))

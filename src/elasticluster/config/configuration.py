@@ -17,6 +17,7 @@ from elasticluster._util.spelling import closest_match
 from elasticluster.config.check import parse_section, report_unknown_entries
 from elasticluster.config.expand import Sections
 from elasticluster.config.problems import (
+    LOST_CODES,
     OVERRIDE,
     Position,
     Problem,
@@ -26,7 +27,15 @@ from elasticluster.config.problems import (
     sort_problems,
 )
 from elasticluster.config.providers import is_available
-from elasticluster.config.reader import DEFAULT, Document, Section, config_files, locate_drop_ins, read_files
+from elasticluster.config.reader import (
+    DEFAULT,
+    Document,
+    Entry,
+    Section,
+    config_files,
+    locate_drop_ins,
+    read_files,
+)
 from elasticluster.config.tables import STORAGE_KEYS
 from elasticluster.config.values import is_database
 from elasticluster.exceptions import ConfigurationError, TemplateNotFound
@@ -239,6 +248,12 @@ class Configuration:
         return tuple(find_skipped_files(self.document))
 
     @cached_property
+    def _skipped_entries(self) -> list[tuple[Problem, Entry]]:
+        from elasticluster.config.skipped import read_skipped_entries
+
+        return [*read_skipped_entries(self.skipped_files)]
+
+    @cached_property
     def _general_warnings(self) -> tuple[Problem, ...]:
         """The warnings that belong to no template, and so are shown with each."""
         return (*self.unmatched, *self._check_defaults(), *self._resolve_storage()[1].warnings)
@@ -268,7 +283,11 @@ class Configuration:
     def _resolve(self, name: str) -> tuple[Template, Report]:
         if name not in self._clusters:
             raise self._not_found_error(name)
-        from elasticluster.config.protection import find_lost_protection, find_unread_protection
+        from elasticluster.config.protection import (
+            find_lost_protection,
+            find_skipped_protection,
+            find_unread_protection,
+        )
 
         template, report = self._resolve_alone(name)
         warnings = [item for item in report.warnings if item.code != "unused" or not self._is_used(item)]
@@ -281,6 +300,7 @@ class Configuration:
         lost = [
             *find_lost_protection([*warnings, *self._general_warnings], self.document),
             *find_unread_protection(self.unmatched, self.document, name),
+            *find_skipped_protection(self._skipped_entries, self.document, self._sections, name),
         ]
         problems = [*self.general_problems, *report.problems, *lost]
         return template, Report(problems, _omit_reported(warnings, lost)).sorted()
@@ -435,6 +455,6 @@ class Configuration:
 
 
 def _omit_reported(warnings: Iterable[Problem], errors: Iterable[Problem]) -> list[Problem]:
-    """Return the warnings, except those about unread keys that have been reported as errors."""
-    lines = {error.at for error in errors if error.code == "unread"}
-    return [warning for warning in warnings if warning.code != "unread" or warning.at not in lines]
+    """Return the warnings, except those that have been reported as errors."""
+    reported = {(error.at, error.key, error.code) for error in errors if error.code in LOST_CODES}
+    return [warning for warning in warnings if (warning.at, warning.key, warning.code) not in reported]

@@ -28,6 +28,9 @@ class Position:
         return f"{self.path}:{self.line}" if self.line else self.path
 
 
+LOST_CODES = ("duplicate", "unread", "unused")
+"""The codes of the warnings that become errors if they are about a protective setting."""
+
 OVERRIDE = Position("--set")
 """The position of a value that overrides a template's."""
 
@@ -39,20 +42,22 @@ class Problem:
     Attributes:
         code: identifies the problems that callers treat specially. An ``unused`` warning is about one
             template, and is dropped if another template uses the same line. An ``unread`` one is about
-            a key that is unknown or in the wrong place.
+            a key that is unknown or in the wrong place. A ``duplicate`` has discarded another value.
         ignored_because: why a key is not read at all. A command that sets such a key fails.
         meant: the ``unread`` key, if it is not `key`.
+        is_harmless: whether an ``unused`` line is known to leave no node without the setting.
     """
 
     at: Position
     message: str
     section: str = ""
     key: str = ""
-    code: Literal["", "misspelled-section", "unread", "unused", "unsupported"] = field(
+    code: Literal["", "duplicate", "misspelled-section", "unread", "unused", "unsupported"] = field(
         default="", compare=False
     )
     ignored_because: str = field(default="", compare=False)
     meant: str = field(default="", compare=False)
+    is_harmless: bool = field(default=False, compare=False)
 
     def __str__(self) -> str:
         shown = self.respell() if self.at == OVERRIDE else self

@@ -6,12 +6,15 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from elasticluster._util.spelling import closest_match
-from elasticluster.config.problems import Problem, is_typo
-from elasticluster.config.reader import DEFAULT, Document
+from elasticluster.config.expand import Sections
+from elasticluster.config.problems import LOST_CODES, Problem, is_typo
+from elasticluster.config.reader import DEFAULT, Document, Entry
 from elasticluster.config.synonyms import get_synonyms
 from elasticluster.config.tables import BACKUP_KEYS, LIMIT_KEYS, SECTION_BY_KEY
 
 _CLOUD_KEYS = ("ssh_from",)
+_USER_LIMITS = ("common_user_disk", "common_user_memory", "common_user_processes", "user_limits")
+_NO_LIMIT = ("none", "{}")
 _PROTECTIVE = frozenset(
     (
         *(key.name for key in (*LIMIT_KEYS, *BACKUP_KEYS)),
@@ -19,20 +22,30 @@ _PROTECTIVE = frozenset(
         *("volumes", "boot_disk_encrypted", "boot_disk_kms_key"),
         *_CLOUD_KEYS,
         *("open_ports_from", "security_group", "imdsv2", "allow_project_ssh_keys"),
-        *("common_user_disk", "common_user_memory", "common_user_processes", "user_limits"),
+        *_USER_LIMITS,
         *("common_firewall", "common_trusted_networks", "common_ssh_password_auth"),
     )
 )
 
 
 def find_lost_protection(warnings: Iterable[Problem], document: Document) -> Iterator[Problem]:
-    """Yield an error for each warning about a protective setting that is misplaced or misspelled."""
+    """Yield an error for each warning about a protective setting that is not in force."""
     for warning in warnings:
-        if warning.code != "unread" or not (meant := _find_protective_key(warning.meant or warning.key)):
+        if warning.code not in LOST_CODES or not (
+            meant := _find_protective_key(warning.meant or warning.key)
+        ):
             continue
         section = document.sections.get(warning.section)
-        entry = section and section.entries.get(warning.key)
+        entry = section.entries.get(warning.key) if section else None
+        if warning.code == "duplicate":
+            advice = "list all volumes in one key" if meant == "volumes" else "remove one of them"
+            yield replace(warning, message=f"{warning.message}; {advice}")
+            continue
         if entry and (not entry.text or (warning.section == DEFAULT and _is_referenced(entry.key, document))):
+            continue
+        if warning.code == "unused":
+            if meant in _USER_LIMITS and _leaves_users_unlimited(warning, entry):
+                yield warning
             continue
         message = warning.message.removeprefix("ignored: ")
         if not warning.key.endswith(meant) and meant not in message:
@@ -40,6 +53,28 @@ def find_lost_protection(warnings: Iterable[Problem], document: Document) -> Ite
         if meant in _CLOUD_KEYS:
             message += " (it belongs in [cloud/NAME], if the cloud provider has it)"
         yield replace(warning, message=message, ignored_because="")
+
+
+def _leaves_users_unlimited(warning: Problem, entry: Entry | None) -> bool:
+    limits_logins = warning.key == "global_var_common_user_processes"  # whatever the scheduler
+    return not (warning.is_harmless or limits_logins or (entry and entry.text in _NO_LIMIT))
+
+
+def find_skipped_protection(
+    skipped: Iterable[tuple[Problem, Entry]], document: Document, sections: Sections, template: str
+) -> Iterator[Problem]:
+    """Yield an error for each protective setting of `template` that is only in a file that is not read.
+
+    Args:
+        skipped: each entry of such a file, with the warning about the file.
+    """
+    for warning, entry in skipped:
+        section = document.sections.get(entry.section)
+        if not entry.text or (section and section.text(entry.key) == entry.text):
+            continue
+        is_used = entry.section == DEFAULT or template in sections.list_users(entry.section)
+        if is_used and _find_protective_key(entry.key):
+            yield entry.problem(f"{warning.message}; to turn it off, add .disabled to its name")
 
 
 def find_unread_protection(

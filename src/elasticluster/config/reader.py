@@ -79,9 +79,9 @@ class Entry:
         word, *rest = self.key.split(maxsplit=1)
         return Problem(self.at, message, self.section, f"{word} …" if rest else self.key)
 
-    def unused(self, message: str) -> Problem:
+    def unused(self, message: str, *, is_harmless: bool = False) -> Problem:
         """Return a warning that a template makes no use of this entry, or of a part of its value."""
-        return replace(self.problem(message), code="unused")
+        return replace(self.problem(message), code="unused", is_harmless=is_harmless)
 
     def ignored(self, reason: str) -> Problem:
         """Return a warning that this key is not read at all."""
@@ -271,7 +271,8 @@ class _Parser:
             )
             old = section.entries.get(key)
             if old and old.text != entry.text and old.at.path == self._path:
-                section.warnings.append(entry.problem(f"duplicate key; overrides line {old.at.line}"))
+                warning = entry.problem(f"duplicate key; overrides line {old.at.line}")
+                section.warnings.append(replace(warning, code="duplicate" if old.text else ""))
             if old:
                 differs = old.text != entry.text and old.at.path != self._path
                 entry = replace(entry, replaces=(*old.replaces, old.at) if differs else old.replaces)

@@ -222,12 +222,15 @@ class SetupSection:
             return
         groups = {kind: tuple(split_list(self._setup.text(kind + _GROUPS))) for kind in self._kinds}
         settings = replace(settings, groups=groups, kind_vars=kind_vars)
-        earlier = (*self._report.problems, *(item for item in self._report.warnings if item.code))
+        earlier = (
+            *self._report.problems,
+            *(item for item in self._report.warnings if item.code not in ("", "duplicate")),
+        )
         reported = {(item.at, item.key) for item in earlier}
         warnings = [*find_unused_variables(self._setup, self._cluster, settings, logins)]
         warnings += self._find_unmatched_plays(settings)
         spare = (item for item in self._variables if item.kind in self._groups.keys() - self._kinds)
-        warnings += (item.entry.unused(describe_spare_kind(item.kind)) for item in spare)
+        warnings += (item.entry.unused(describe_spare_kind(item.kind), is_harmless=True) for item in spare)
         for kind, entry in self._groups.items():
             if entry.at == OVERRIDE and kind not in self._kinds:  # a file may offer groups to other templates
                 warnings.append(entry.unused(describe_spare_kind(kind)))

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from elasticluster.config.problems import Position, Problem
-from elasticluster.config.reader import Document
+from elasticluster.config.reader import Document, Entry, read_files
+from elasticluster.exceptions import ConfigurationError
 
 _HEADER_RE = re.compile(
     rb"^(\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[ \t]*\[((cloud|login|setup|cluster)/|(DEFAULT|storage)\])",
@@ -38,6 +39,14 @@ def find_skipped_files(document: Document) -> Iterator[Problem]:
                     f"this file is not read, because only {directory.name}/*.conf is; "
                     f"to use it, rename it to {_choose_name(directory, name)}",
                 )
+
+
+def read_skipped_entries(warnings: Iterable[Problem]) -> Iterator[tuple[Problem, Entry]]:
+    """Yield each entry of the skipped files, with the warning about its file."""
+    for warning in warnings:
+        with contextlib.suppress(ConfigurationError):
+            sections = read_files([Path(warning.at.path)]).sections.values()
+            yield from ((warning, entry) for section in sections for entry in section.entries.values())
 
 
 def _list_entries(directory: Path, pattern: str) -> list[Path]:

@@ -117,7 +117,8 @@ def find_overridden(entry: Entry, others: Sequence[Entry]) -> Iterator[Problem]:
     """
     if others and all((other.at == OVERRIDE) == (entry.at == OVERRIDE) for other in others):
         places = ", ".join(dict.fromkeys(f"{other.key} at {other.at}" for other in others))
-        yield entry.unused(f"has no effect: each kind that uses it has its own value ({places}); remove it")
+        message = f"has no effect: each kind that uses it has its own value ({places}); remove it"
+        yield entry.unused(message, is_harmless=True)
 
 
 def unused_defaults(document: Document) -> Iterator[Problem]:

@@ -48,20 +48,8 @@ def list_warnings(files, text):
         ("compute_var_slurm_partition=jobs", "'slurm_submit'"),
         ("compute_var_slurm_conf={KillWait: 1}", "global_var_slurm_conf"),
         ("global_var_slurm_accounting=no\nglobal_var_slurm_account=lab", "slurm_accounting"),
-        ("global_var_slurm_accounting=no\nglobal_var_slurm_user_limits={cpu: 2}", "slurm_accounting"),
-        (
-            "global_var_slurm_conf={AccountingStorageEnforce: qos}\nglobal_var_slurm_user_limits={cpu: 2}",
-            "'limits'",
-        ),
         ("compute_var_slurm_conf={TaskProlog: /a}", "global_var_slurm_conf"),
         ("global_var_slurm_conf={Epilog: mine.sh}", "absolute path"),
-        (
-            (
-                "[setup/slurm]\nfrontend_groups=gridengine_master\ncompute_groups=gridengine_worker\n"
-                "compute_var_common_user_processes=500"
-            ),
-            "only Slurm",
-        ),
         ("global_var_slurm_gpus=0\nglobal_var_slurm_gpu_type=a100", "slurm_gpus=0"),
         ("global_var_slurm_maxjobcount=5\nglobal_var_slurm_conf={MaxJobCount: 6}", "MaxJobCount"),
         ("global_var_slurm_conf={KillWait: 1, killwait: 2}", "'killwait'"),

@@ -311,15 +311,15 @@ def test_unsetting_a_key_of_a_misspelled_kind_names_the_kind(home):
     assert "no node kind 'frontnd'; did you mean 'frontend'?" in home.run("unset b frontnd.flavor", 2)
 
 
-@pytest.mark.parametrize("setting", ["common_user_disk=5G", "common_users={ada: 2001}"])
-def test_setting_that_misses_the_home_server_is_reported(home, setting):
-    assert "frontend, which serves /home" in home.run(f"set b 'compute.{setting}'")
+@pytest.mark.parametrize(("setting", "code"), [("common_user_disk=5G", 78), ("common_users={ada: 2001}", 0)])
+def test_setting_that_misses_the_home_server_is_reported(home, setting, code):
+    assert "frontend, which serves /home" in home.run(f"set b 'compute.{setting}'", code)
     assert "WARNING" not in home.run(f"set a '{setting}'")
     assert "serves /home" not in home.run(f"set b 'compute.{setting}' common_shared_home=none")
 
 
 def test_advice_never_adds_a_second_controller(home):
-    output = home.run("set b 'compute.slurm_user_limits={cpu: 2}'")
+    output = home.run("set b 'compute.slurm_user_limits={cpu: 2}'", 78)
     assert ("use frontend.slurm_user_limits instead" in output, "compute.groups" in output) == (True, False)
 
 

@@ -4,6 +4,8 @@ import pytest
 
 DEFAULT, KIND, CLUSTER = "[DEFAULT]", "[cluster/slurm/compute]", "[cluster/slurm]"
 CLOUD, LOGIN, SETUP = "[cloud/here]", "[login/me]", "[setup/slurm]"
+JOBS = "global_var_slurm_user_limits={cpu: 2}"
+GRID = f"{SETUP}\nfrontend_groups=gridengine_master,gridengine_worker\ncompute_groups=gridengine_worker"
 
 
 @pytest.mark.parametrize(
@@ -56,8 +58,61 @@ def test_protective_setting_that_is_not_read_is_one_error(files, section, line, 
         f"{DEFAULT}\nopen_ports=443",
         f"{SETUP}\ncommon_users={{ada: 2001}}",
         f"{CLUSTER}\nboot_disk_type=fast",
+        f"{CLUSTER}\nlifetime=8h\nlifetime=8h",
+        f"{CLUSTER}\nlifetime=\nlifetime=8h",
+        f"{CLUSTER}\ndescription=One\ndescription=Two",
+        f"{CLUSTER}\ncompute_var_common_user_disk=none",
+        f"{CLUSTER}\nglobal_var_slurm_accounting=no\nglobal_var_slurm_user_limits={{}}",
+        f"{CLUSTER}\n{JOBS}\nfrontend_var_slurm_user_limits={{cpu: 4}}",
+        f"{SETUP}\nlogin_groups=slurm_submit\nlogin_var_common_user_memory=2G",
+        f"{GRID}\nglobal_var_common_user_processes=500",
         "[cluster/removed/compute]\nsecurity_group=strict",
     ],
 )
 def test_other_unread_settings_leave_the_template_usable(files, text):
     assert files.read(files.good, extra=text).template("slurm")
+
+
+@pytest.mark.parametrize(
+    ("text", "advice"),
+    [
+        (f"{CLUSTER}\nvolumes=home:10:/home\nvolumes=data:10:/data", "in one key"),
+        (f"{CLUSTER}\nlifetime=8h\nlifetime=80h", "overrides line 2"),
+        (f"{CLUSTER}\nlifetime=8h\n{CLUSTER}\nlifetime=", "overrides line 2"),
+        (f"{KIND}\nhourly_cost=2\nhourly_cost=1", "overrides line 2"),
+        (f"{SETUP}\n{JOBS}\nglobal_var_slurm_user_limits={{gpu: 1}}", "overrides line 2"),
+        (f"{CLUSTER}\ncompute_var_common_user_disk=5G", "without a node kind"),
+        (f"{SETUP}\nlogin_var_common_user_memory=2G", "'login' is not defined"),
+        (f"{CLUSTER}\nglobal_var_slurm_accounting=no\n{JOBS}", "slurm_accounting"),
+        (f"{CLUSTER}\nglobal_var_slurm_conf={{AccountingStorageEnforce: qos}}\n{JOBS}", "'limits'"),
+        (f"{GRID}\ncompute_var_common_user_processes=500", "only Slurm"),
+    ],
+)
+def test_protective_setting_that_is_replaced_or_has_no_effect_is_one_error(files, text, advice):
+    configuration = files.read(files.good, extra=text)
+    for name in ("slurm", None):
+        (problem,) = configuration.problems(name)
+        assert (problem.at.line, advice in problem.message) == (text.count("\n") + 1, True)
+        assert problem.at not in [warning.at for warning in configuration.warnings(name)]
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "is_error"),
+    [
+        ("limits.cfg", f"{CLUSTER}\nlifetime=8h", True),
+        ("mine/limits.conf", f"{SETUP}\n{JOBS}", True),
+        ("limits.cfg", f"{CLUSTER}\nlifetime=2h", False),
+        ("limits.cfg", f"{CLUSTER}\ndescription=Lab", False),
+        ("limits.cfg", "[cluster/other]\nlifetime=8h", False),
+        *(
+            (name, f"{CLUSTER}\nlifetime=8h", False)
+            for name in ("a.conf~", "#a.conf#", "a.conf.bak", "a.conf.bak2", "a.cfg.disabled", "old/a.conf")
+        ),
+    ],
+)
+def test_protective_setting_that_is_only_in_a_skipped_file_is_an_error(files, name, text, is_error):
+    path = files.folder / "config.d" / name
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    problems = files.read(files.good, extra=f"{CLUSTER}\nlifetime=2h").problems("slurm")
+    assert [str(problem.at) for problem in problems] == [f"{path}:2"] * is_error

@@ -54,7 +54,10 @@ def _check_schedulers(limit: Any, cluster: Any) -> str:
     groups = sorted(_OTHER_WORKERS.intersection(cluster.groups[cluster.kind]))
     if not groups or limit in ("", "none"):
         return ""
-    return f"has no effect on the jobs of group '{groups[0]}', because only Slurm applies it"
+    return (
+        f"has no effect on the jobs of group '{groups[0]}', because only Slurm applies it; "
+        "to limit only logins, set it without a node kind"
+    )
 
 
 def _list_other_home_kinds(cluster: Any) -> list[str]:
