@@ -140,6 +140,14 @@ def test_resuming_renews_the_lifetime_only_if_it_has_expired(site):
     assert [node.instance_id for node in site.record.nodes] == [node.instance_id for node in before.nodes]
 
 
+def test_hint_for_extending_a_paused_cluster_keeps_the_time_that_is_left(site):
+    site.start(lifetime="4h")
+    site.ok("pause a -y")
+    for command in site.run("extend a 1h").find_command("resume").split(" && elasticluster "):
+        site.ok(command)
+    assert site.hours_left("lifetime") == 5
+
+
 def test_extending_the_lifetime_tolerates_an_unreachable_worker_but_not_an_unreachable_frontend(site):
     site.start(lifetime="1h")
     site.ok("extend a 4h")

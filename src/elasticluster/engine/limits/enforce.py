@@ -200,9 +200,12 @@ def extend_lifetime(
     """
     if cluster.uses_existing_hosts:
         raise UsageError(f"Cluster '{cluster.name}' cannot have a lifetime, because {NO_POWER_CONTROL}.")
-    resume = str(CommandLine("resume", "--lifetime", format_duration(seconds), cluster.name))
+    duration = format_duration(seconds)
+    resume = str(CommandLine("resume", "--lifetime", duration, cluster.name))
     if cluster.timers.expires is None:
         raise UsageError(f"Cluster '{cluster.name}' has no lifetime to extend.", hint=f"To set one: {resume}")
+    if cluster.timers.expires > context.wall_time():  # `--lifetime` would replace the time that is left
+        resume = f"{CommandLine('resume', cluster.name)} && {CommandLine('extend', cluster.name, duration)}"
     expires = max(cluster.timers.expires, context.wall_time()) + seconds
     listing = list_cluster_instances(cluster, context.provider, strict=True)
     cluster, instances = reconcile(cluster, context, listing), plan_start(cluster, listing).present
@@ -212,7 +215,7 @@ def extend_lifetime(
     if not coordinator or cluster.paused_by:
         raise LimitError(
             f"Cluster '{cluster.name}' is paused or not fully started.",
-            hint=f"To start it with a new lifetime: {resume}",
+            hint=f"To start it with more time: {resume}",
         )
     live = replace(live, timers=replace(live.timers, expires=expires))
     if errors := timers.send_deadlines(live, context, [coordinator]):
