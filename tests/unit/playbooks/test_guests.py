@@ -422,6 +422,19 @@ def test_edited_roster_keeps_the_accounts_of_those_who_stay_or_return(assign, ed
     assert assign([*edited[:-1], *SPRING]).items() >= spring.items()
 
 
+@pytest.mark.parametrize("columns", ["Name,Email,Student ID", "Name,Email,Student ID,Username"])
+def test_namesake_in_another_class_gets_no_account_by_a_reused_address(assign, columns):
+    def list_rows(number, *others):
+        row = ["Wei Li", "wli@a.example", number, "wli"][: columns.count(",") + 1]
+        return [columns, ",".join(row), *(name + "," * columns.count(",") for name in others)]
+
+    before = assign(list_rows("20260002", "Ada Lovelace", "Alan Turing"))
+    after = assign(list_rows("20270003", "Emmy Noether", "Kurt Goedel"), cluster="second")
+    assert before["wli"] not in after.values()
+    returned = assign(list_rows("20260002", "Grace Hopper", "Mary Somerville"), cluster="third")
+    assert returned["wli"] == before["wli"]
+
+
 def test_shared_numbers_do_not_make_a_class_the_same_for_a_namesake(assign):
     before = assign(["Wei Li", "team1", "team2"])
     assert before["wei-li"] not in assign(["Wei Li", "team1", "team2"], cluster="second").values()

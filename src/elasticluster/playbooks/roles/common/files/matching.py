@@ -214,10 +214,12 @@ class Matcher:
         return {label for label, count in shared.items() if count > len(roster) / 2}
 
     def _is_namesake(self, person: Entry, name: str) -> bool:
-        """Return whether a person shares only their name or their account's with one of another class."""
+        """Return whether a person resembles one of another class, but has another ID or only their name."""
         entry = self._entries[name]
         if entry.get("class") in (person.get("class"), *self._continued) or not has_details(entry):
             return False
+        if "id" in self._compare(person, name)[1] and not is_reread(person, entry):
+            return True  # namesakes get the same address and user name
         is_claimed = person.get("login") == name and person["words"] == self._words[name]
         return not (is_claimed or share_identifier(person, entry)) or self._is_unconfirmed(person, name)
 
