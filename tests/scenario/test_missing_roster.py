@@ -38,3 +38,14 @@ def test_new_roster_that_is_missing_is_an_error(tmp_path, before):
         template["global_var_common_guests"] = str(tmp_path / "typo.csv")
         world.ok("pause a --yes")
         world.ok("stop a --yes")
+
+
+def test_edited_roster_is_summarized_by_the_rows_that_differ(tmp_path):
+    roster, rows = tmp_path / "class.csv", [f"student-{letter}@example.org\n" for letter in "abcdefghijk"]
+    roster.write_text("".join(rows[:-1]))
+    with create_world("fake", tmp_path) as world:
+        world.config["cluster/a"]["global_var_common_guests"] = str(roster)
+        world.ok("start a")
+        roster.write_text("".join(rows[1:]))
+        change = "10 guests, including student-a@example.org -> 10 guests, including student-k@example.org"
+        assert change in world.ok("setup a")

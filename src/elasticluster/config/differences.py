@@ -29,6 +29,7 @@ from elasticluster.config.template import Template
 from elasticluster.engine.hosts.claims import HOSTS
 from elasticluster.engine.removal.losses import find_former_groups
 from elasticluster.model import ClusterRecord, Json, NodeRecord, NodeSpec
+from elasticluster.naming import format_names
 from elasticluster.setup.guests import GUESTS, describe_guests
 
 VOLUMES = "volumes"
@@ -90,9 +91,16 @@ def differences(
             return MASK
         return redact_value(name, format_config_value(value), secret_values)
 
+    def format_side(name: str, value: Json, other: Json) -> str:
+        is_roster = name.endswith(GUESTS) and isinstance(value, list) and isinstance(other, list)
+        return _describe_roster(value, other) if is_roster else format_value(name, value)
+
     values = (
         Difference(
-            subject=name, stored=format_value(name, stored), wanted=format_value(name, wanted), fate=fate
+            subject=name,
+            stored=format_side(name, stored, wanted),
+            wanted=format_side(name, wanted, stored),
+            fate=fate,
         )
         for name, stored, wanted, fate in _pair_values(record, target)
         if _differ(stored, wanted)
@@ -104,6 +112,13 @@ def differences(
         *compare_nodes(record, template, format_value),
     )
     return tuple(map(_abbreviate, found))
+
+
+def _describe_roster(people: Sequence[str], others: Iterable[str]) -> str:
+    """Count the people, and name those whose rows the other roster lacks."""
+    shared = {*others}
+    names = format_names([person for person in people if person not in shared])
+    return f"{len(people)} guest{'s' * (len(people) != 1)}{f', including {names}' if names else ''}"
 
 
 def describe_edited_files(
@@ -154,6 +169,8 @@ def _merge_global_variables(changes: Sequence[Difference], kinds: Sequence[str])
 def _abbreviate(change: Difference) -> Difference:
     """Shorten long values by omitting the words that they share, so that the change remains visible."""
     stored, wanted = (" ".join(text.split()) for text in (change.stored, change.wanted))
+    if change.subject.endswith(GUESTS) and ", including " in stored + wanted:
+        return change
     fits = (truncate(stored), truncate(wanted)) == (stored, wanted)
     if fits or stored == wanted or _NOTHING in (stored, wanted):
         return replace(change, stored=truncate(stored), wanted=truncate(wanted))
