@@ -43,6 +43,14 @@ def test_former_student_returns_to_their_account_and_a_new_one_gets_an_unused_ui
     assert sample["handout"].items() <= site.read_handout().items()
 
 
+def test_handout_names_an_edit_of_the_roster_until_it_is_applied(site):
+    sample = site.restore(RELEASED / RELEASES[5] / "running/class.yaml")
+    site.write_roster([*sample["roster"], "Grace,Hopper,grace@a.example,1007"])
+    assert "not applied yet" in site.ok("handout a")
+    site.ok("setup a")
+    assert "not applied yet" not in site.ok("handout a")
+
+
 def test_handout_prints_teachers_and_administrators_only_by_name(site):
     sample = site.restore(RELEASED / RELEASES[5] / "running/class.yaml")
     site.write_roster(sample["roster"])

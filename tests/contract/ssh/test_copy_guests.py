@@ -189,6 +189,16 @@ def test_earlier_versions_of_an_assignment_are_handed_out_only_on_request(course
     assert list_files("home/ada/week1") == {"task", "data.csv", ".git/HEAD"}
 
 
+def test_collected_work_is_not_handed_out_with_an_assignment(course):
+    course.hand_out("week1")
+    download_from_guests(course.handle, "week1", "week1", host=course.host)
+    course.hand_out("week1")
+    assert list_files("home/alan/week1") == {"task", "data.csv"}
+    with pytest.raises(UsageError, match="week1/ada"):
+        course.hand_out(["week1/task", "week1/ada/"], "week1")
+    assert list_files("home/alan/week1") == {"task", "data.csv"}
+
+
 @pytest.mark.parametrize("home", ["", "~/", ".", "$HOME"])
 def test_trailing_slash_scatters_no_files_in_the_homes(course, home):
     with pytest.raises(UsageError, match="ends with a slash") as caught:

@@ -10,12 +10,13 @@ import shlex
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from dataclasses import dataclass, field
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Annotated, NotRequired, TypeAlias, TypedDict, TypeVar
 
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.remote import RemoteCommand, isolate
 from elasticluster._util.replies import decode_reply
+from elasticluster.cluster._access.accounts import has_unapplied_edit
 from elasticluster.cluster._access.copy import check_paths, require_exact
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.engine.events import Event, Listener, Notice, Warned
@@ -88,7 +89,7 @@ def upload_to_guests(
         UsageError: a path is invalid, or the cluster has no guests.
         ClusterError: the copy failed for some guests. The others got their files.
     """
-    from elasticluster.cluster._access.guest_files import GuestUpload, hash_source
+    from elasticluster.cluster._access.guest_files import GuestUpload, hash_source, is_collected
     from elasticluster.cluster._access.secrets import find_secrets
     from elasticluster.ssh.copy import check_local_sources, report_secrets
     from elasticluster.ssh.exclusions import report_paths
@@ -96,6 +97,11 @@ def upload_to_guests(
     paths, target = check_paths(sources, destination, upload=True)
     check_local_sources(paths)
     _check_trailing_slashes(paths, target)
+    if collected := next((path for path in paths if is_collected(str(Path(path).absolute()))), None):
+        raise UsageError(
+            printable(f"'{collected}' holds work that you have collected, which every guest would get."),
+            hint="Name only the assignment's files. To share this work, copy it to another directory first.",
+        )
     name = PurePosixPath(target).name
     if name and "." not in name and name != PurePosixPath(paths[0]).name:
         target = f"{target.rstrip('/')}/"  # a guest who lacks the directory must not get a file of that name
@@ -203,7 +209,7 @@ def _list_guests(handle: Handle, host: SshTarget) -> list[str]:
             f"Cluster '{handle.name}' has no guests on {host.name}.",
             hint=f"Set `common_guests` to a roster or a count, and run: {setup}",
         )
-    if any(edit.endswith("common_guests") for edit in handle.record.pending_edits):
+    if has_unapplied_edit(handle, "common_guests"):
         handle.listener(Warned(f"Changes to the guests are not applied yet. To apply them: {setup}"))
     return sorted(accounts["guests"]["current"])
 

@@ -30,6 +30,12 @@ def hash_source(base: str, entry: Entry) -> str:
         return ""
 
 
+def is_collected(path: str) -> bool:
+    """Return whether a path holds a guest's collected work, or the records of a collection."""
+    parent, name = os.path.split(path)
+    return name == _RECORDS or os.path.exists(os.path.join(parent, _RECORDS, f"{name}.json"))  # noqa: PTH110, PTH118
+
+
 class GuestUpload(Copier):
     """Gives a guest the files that they lack, and replaces only those that they have not changed.
 
@@ -46,9 +52,9 @@ class GuestUpload(Copier):
     excluded: tuple[str, ...] = ()
 
     def _is_ignored_by_default(self, path: str) -> bool:
-        """An assignment's earlier versions often have the solutions."""
+        """An assignment's earlier versions often have the solutions, and so does collected work."""
         name = path.rpartition("/")[2]
-        return classify_name(name) == HISTORY or name == ".ipynb_checkpoints"
+        return classify_name(name) == HISTORY or name == ".ipynb_checkpoints" or is_collected(path)
 
     def _list(self, *, missing_ok: bool) -> Listing:
         listing = super()._list(missing_ok=missing_ok)

@@ -12,6 +12,7 @@ from elasticluster._util.hints import CommandLine, suggest_start
 from elasticluster._util.ports import PortRange, split_address
 from elasticluster._util.remote import RemoteCommand, build_script_argv
 from elasticluster._util.replies import Line, decode_reply, within
+from elasticluster.cluster._access.accounts import has_unapplied_edit
 from elasticluster.cluster._access.reach import use_node
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.exceptions import ReadinessError, UsageError
@@ -122,7 +123,7 @@ def fetch_handout(handle: Handle, users: Sequence[str] = (), *, reset: bool = Fa
         url=url,
         fingerprint=fingerprint,
         users=tuple(known[user] for user in dict.fromkeys(names)),
-        warnings=(*refusals, *_list_warnings(handle.record, node, reply.https)),
+        warnings=(*refusals, *_list_warnings(handle, node, reply.https)),
         omitted=omitted,
     )
 
@@ -166,10 +167,10 @@ def _includes(entries: Sequence[str], port: int) -> bool:
     )
 
 
-def _list_warnings(cluster: ClusterRecord, node: NodeRecord, https: _Https | None) -> Iterator[str]:
+def _list_warnings(handle: Handle, node: NodeRecord, https: _Https | None) -> Iterator[str]:
     """Yield the reasons why the handout may not work for its readers."""
-    setup = CommandLine("setup", cluster.name)
-    if any(edit.endswith(("common_guests", "common_users")) for edit in cluster.pending_edits):
+    cluster, setup = handle.record, CommandLine("setup", handle.name)
+    if has_unapplied_edit(handle, "common_guests", "common_users"):
         yield f"Changes to the users are not applied yet. To apply them: {setup}"
     if not https:
         yield (
