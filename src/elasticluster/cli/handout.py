@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 from elasticluster._util.hints import CommandLine
@@ -73,10 +74,11 @@ class ResetPassword(_HandoutCommand):
 
 
 def _print_slips(handout: Handout) -> None:
-    slips = []
+    slips, names = [], Counter(entry.name for entry in handout.users)
     for entry in handout.users:
         fields = {
             "Name": entry.name or entry.email,
+            "E-mail": entry.email if entry.name and names[entry.name] > 1 else "",
             "URL": handout.url,
             "User": entry.user,
             "Password": "" if entry.provider else entry.password or "(chosen by the user)",

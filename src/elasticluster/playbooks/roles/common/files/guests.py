@@ -449,8 +449,7 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     allocator = Allocator(entries, new, request, survey)
     added = dict(add(new, allocator.allocate))
     notices = [
-        f"The name {person['user']} is taken, so {person.get('name') or person.get('email', 'the guest')} "
-        f"has the account {name}."
+        f"The name {person['user']} is taken, so {describe(person)} has the account {name}."
         for name, person in added.items()
         if name != person["user"] and not is_numbered(entries.get(person["user"], {}))
     ]

@@ -20,6 +20,7 @@ from pathlib import Path
 
 from elasticluster.playbooks.nodelib import map_parallel, replace_file, report, run
 from elasticluster.playbooks.roles.common.files.guests import PEOPLE, list_accounts, load
+from elasticluster.playbooks.roles.common.files.owners import join
 from elasticluster.playbooks.software.roles.jupyterhub.files.https import describe_https
 from elasticluster.playbooks.software.roles.jupyterhub.files.oidc import map_students
 from elasticluster.playbooks.software.roles.jupyterhub.files.people import map_addresses
@@ -83,10 +84,12 @@ def update(cluster: str, memory_mb: str, *named: str) -> None:
         f"but {{nodes}} has {available / 1024:.1f} GB."
     )
     warnings = [warning] if guests and needed > available else []
+    added = sorted(wanted - present)
+    notices = [f"These users have new passwords, which `handout` prints: {join(added)}."]
     report(
         changed=wanted != present,
-        added=sorted(wanted - present),
-        elasticluster_summary={"warnings": warnings},
+        added=added,
+        elasticluster_summary={"warnings": warnings, "notices": notices if added and present else []},
     )
 
 
