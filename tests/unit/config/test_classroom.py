@@ -32,7 +32,7 @@ def test_cluster_stores_the_people_and_needs_no_roster_file(files):
     assert not differences(record, read(files, f"{GUESTS}=class.csv").template("slurm"))
     roster.write_text("Alan\nAda\nGrace\n")
     (edit,) = differences(record, read(files, f"{GUESTS}=class.csv").template("slurm"))
-    assert (edit.subject, edit.stored, edit.wanted) == (GUESTS, "Ada, Alan", "Ada, Alan, Grace")
+    assert (edit.subject, edit.stored, edit.wanted) == (GUESTS, "2 guests", "3 guests, including Grace")
 
     roster.unlink()
     configuration = read(files, f"{GUESTS}=class.csv")
