@@ -2,7 +2,7 @@
 
 import os
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from tests.simulation.memory_cloud import MemoryProvider, is_builder
 from tests.simulation.world import KILLED, Result
@@ -49,8 +49,9 @@ class Snapshot:
 
 
 def read_authoritative(world, record):
+    """Return the frontend's record if it has one, with the kept runs, which only the client stores."""
     frontend = world.frontends and world.frontends.find(record)
-    return world.frontends.record(frontend) if frontend else record
+    return replace(world.frontends.record(frontend), kept_runs=record.kept_runs) if frontend else record
 
 
 def _is_from_builder(image):
