@@ -119,7 +119,10 @@ class Sightings:
         """Begin a span. The earlier ones have ended by then."""
         earlier = (old for old in self._spans.get(key, ()) if old.seen <= span.start)
         ended = [old._replace(off=min(old.off or span.start, span.start)) for old in earlier]
-        self._spans[key] = [*ended, span][-_MAX_SPANS:]
+        kept = ended[1 - _MAX_SPANS :]
+        if len(kept) < len(ended) and all(old.is_ours for old in kept):  # the first dates the last power-off
+            kept[0] = ended[0]
+        self._spans[key] = [*kept, span]
 
     def merge(self, other: Sightings) -> None:
         """Add another computer's spans, preferring whichever saw an instance running later."""
