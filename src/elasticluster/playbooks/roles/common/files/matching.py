@@ -146,6 +146,7 @@ class Matcher:
         self._current = {name for name in entries if entries[name]["active"]}
         self._people: list[Entry] = []
         self._continued: set[str | None] = set()
+        self._is_new_roster = False
         self._classmates = {name for name in self._current if entries[name]["cluster"] == cluster}
 
     def match(self, rows: list[Entry]) -> tuple[dict[str, Entry], list[Entry]]:
@@ -155,6 +156,8 @@ class Matcher:
         left = [{**person, "words": simplify(person.get("name", "")) or None} for person in people]
         mark_series(left)
         self._people, self._continued = people, self._list_continued_classes(left)
+        named = [person["words"] for person in left if not is_numbered(person)]
+        self._is_new_roster = sum(map({*self._words.values()}.__contains__, named)) <= len(named) / 2
         for is_same in self._list_rules():
             free = [name for name in self._entries if name not in known and name not in self.held]
             found = [(person, self._select(person, free, is_same)) for person in left]
@@ -218,7 +221,7 @@ class Matcher:
         entry = self._entries[name]
         if entry.get("class") in (person.get("class"), *self._continued) or not has_details(entry):
             return False
-        if "id" in self._compare(person, name)[1] and not is_reread(person, entry):
+        if self._is_new_roster and "id" in self._compare(person, name)[1] and not is_reread(person, entry):
             return True  # namesakes get the same address and user name
         is_claimed = person.get("login") == name and person["words"] == self._words[name]
         return not (is_claimed or share_identifier(person, entry)) or self._is_unconfirmed(person, name)
