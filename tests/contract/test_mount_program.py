@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -92,7 +91,7 @@ def test_home_volume_owned_by_a_different_uid_is_rejected(mount: Mount, tmp_path
 
 
 @pytest.mark.usefixtures("mount")
-def test_added_volume_loses_a_guests_uid_before_it_is_mounted(tmp_path: Path) -> None:
+def test_added_volume_with_a_guests_uid_is_mounted_only_after_the_steps_in_the_error(tmp_path: Path) -> None:
     with (tmp_path / "etc/passwd").open("a") as file:
         print("bob:x:20001:20001::/home/bob:/bin/sh", file=file)
     (tmp_path / "home/.elasticluster").mkdir()
@@ -102,14 +101,19 @@ def test_added_volume_loses_a_guests_uid_before_it_is_mounted(tmp_path: Path) ->
     script = f"""
         mount --bind etc /etc; mount --bind home /home; mount -t tmpfs tmpfs /run; mkdir data
         mount UUID={UUID} data; touch data/essay; chown 20001:20001 data/essay; umount data
-        {sys.executable} guests.py admit second >&2
+        mount -t tmpfs tmpfs /root; sudo() {{ "$@"; }}
+        if /usr/bin/python3 guests.py admit second <request 2>error; then echo accepted; fi
         find data /run -maxdepth 1 -name essay -o -name 'elasticluster*'
-        mount UUID={UUID} data; stat -c %u:%g data/essay
+        eval "$(sed 's/.*`setup`: //; s/ ([^)]*)//g; s/; then/;/g; s/=UID ACCOUNT/=20001 root/' error)"
+        /usr/bin/python3 guests.py admit second <request >&2
+        stat -c %u:%g data/essay
     """
-    request = json.dumps({"volumes": {str(tmp_path / "data"): UUID}, "users": {}, "login": "me"})
+    request = {"volumes": {str(tmp_path / "data"): UUID}, "users": {}, "login": "me"}
+    (tmp_path / "request").write_text(json.dumps(request))
     command = ["unshare", "--mount", "sh", "-ec", script]
-    done = subprocess.run(command, cwd=tmp_path, input=request, capture_output=True, text=True, check=False)
-    assert done.stdout == "55000:55000\n", done.stderr
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.stdout == "0:0\n", done.stderr
+    assert "UID 20001 was an unknown owner, and is now bob" in (tmp_path / "error").read_text()
 
 
 @pytest.mark.parametrize("comment", ["", " slurm-1f0c2a4e"], ids=["openstack", "ec2"])

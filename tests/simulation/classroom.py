@@ -168,9 +168,8 @@ class Classroom:
                 name: {**stranger, "uid": uid, "name": self._invent("Name")} for name, uid in current.items()
             }
             guests.copy_entries(stored, [volume])
-        guests.admit_volume(self._cluster, {"login": "debian", "users": {}}, volume, volume)
-        ids = {number for path in files for number in node.file_owners[path]}
-        assert ids.isdisjoint(user.pw_uid for user in node.users.values()), "a volume's files change hands"
+        conflicts = guests.find_conflicts(self._cluster, {"login": "debian", "users": {}}, volume)
+        assert len(conflicts) == len(files), "a volume's files change hands"
 
     def _mistake_student(self):
         """A row keeps only its user name and family name, and the teacher then withdraws the edit."""

@@ -35,7 +35,6 @@ class Node:
             patch.setattr(owners, name, value)
         patch.setattr(guests, "HOME", self.home)
         patch.setattr(added_volumes, "list_ids", self._list_ids)
-        patch.setattr(added_volumes, "change_ids", self._change_ids)
         patch.setattr(passwords, "pwd", users)
         for name, value in {"HOME": self.home, "pwd": users, "grp": groups}.items():
             patch.setattr(accounts, name, value)
@@ -79,15 +78,9 @@ class Node:
     def _examine(self, path):
         return owners.File(path, *self.file_owners.get(path, (0, 0)), path.is_dir() and not path.is_symlink())
 
-    def _list_files(self, top):
-        return [(path, *ids) for path, ids in self.file_owners.items() if top in path.resolve().parents]
-
     def _list_ids(self, top):
-        return [{file[position]: str(file[0]) for file in self._list_files(top)} for position in (1, 2)]
-
-    def _change_ids(self, top, uids, gids):
-        for path, uid, gid in self._list_files(top):
-            self.file_owners[path] = uids.get(uid, uid), gids.get(gid, gid)
+        found = [ids for path, ids in self.file_owners.items() if top in path.resolve().parents]
+        return {uid for uid, _ in found}, {gid for _, gid in found}
 
     def _run(self, program, *arguments, **_options):
         options = dict(argument.partition("=")[::2] for argument in arguments)

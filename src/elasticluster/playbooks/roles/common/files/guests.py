@@ -21,6 +21,8 @@ import json
 import os
 import pwd
 import secrets
+import shlex
+import socket
 import sys
 import tempfile
 from collections.abc import Callable, Container, Iterable, Iterator
@@ -94,37 +96,51 @@ def load_copy(volume: Path) -> dict[str, Entry]:
     return (load(PEOPLE, volume) or {}) if is_ours(volume / DIRECTORY) else {}
 
 
-def load_entries(cluster: str, volumes: list[Path], survey: Survey) -> tuple[dict[str, Entry], list[str]]:
-    """Return the assignments in ``/home`` and on the volumes, and a warning for each volume that changed."""
+def load_entries(cluster: str, volumes: list[Path], survey: Survey) -> dict[str, Entry]:
+    """Return the assignments in ``/home``, plus those on the volumes that do not conflict with it."""
     entries: dict[str, Entry] = load(PEOPLE) or {}
-    warnings = []
+    is_first_setup = all(entry["cluster"] != cluster for entry in entries.values())
     for volume in volumes:
         stored = load_copy(volume)
-        if stored and all(entry["cluster"] != cluster for entry in stored.values()):
-            added = AddedVolume(stored, entries, list_users())
-            if changes := added.set_aside(volume.resolve(), volume, {*survey.uids, *survey.gids}):
-                save(PEOPLE, stored, 0o600, volume)
-                warnings += changes
+        if is_first_setup and all(entry["cluster"] != cluster for entry in stored.values()):
+            # `admit` never sees a volume that the provider has mounted itself.
+            conflicts = AddedVolume(stored, entries, list_users()).list_conflicts(volume.resolve())
+            reject_conflicts(conflicts, volume, volume)
         merge(entries, stored, survey)
-    return entries, warnings
+    return entries
 
 
-def admit_volume(cluster: str, request: dict[str, Any], top: Path, mount_point: Path) -> list[str]:
-    """Take the files on a volume, which is mounted at `top` for now, away from the existing accounts."""
-    entries, stored, survey = load(PEOPLE) or {}, load_copy(top), Survey(HOME, ())
+def reject_conflicts(conflicts: list[str], mount_point: Path, place: Path, device: str = "") -> None:
+    """Exit with the steps that make a volume usable. With a `device`, it has to be mounted at `place`."""
+    if not conflicts:
+        return
+    top, target = shlex.quote(str(place)), shlex.quote(str(mount_point))
+    steps = [
+        f"sudo chown -hR --from=UID ACCOUNT: {top} (for each owner, or with --from=:GID :GROUP for a group)",
+        f"sudo rm -rf {top}/{DIRECTORY} (the volume's list of its earlier guests)",
+    ]
+    if device:
+        steps.insert(0, f"sudo mkdir -p {top} {target} && sudo mount {device} {top}")
+        steps.append(f"sudo umount {top} && sudo mount {device} {target}")
+    sys.exit(
+        f"volumes: the files in {mount_point} would go to other people: {'; '.join(conflicts)}. "
+        "Use the volume on a new cluster with an empty /home, where its owners keep their IDs. "
+        f"Or run these commands on {socket.gethostname()}, and then `setup`: {'; then '.join(steps)}"
+    )
+
+
+def find_conflicts(cluster: str, request: dict[str, Any], top: Path) -> list[str]:
+    """Describe the IDs on a volume, which is mounted at `top` for now, that are now other people's."""
+    entries, stored = load(PEOPLE) or {}, load_copy(top)
     if any(entry["cluster"] == cluster for entry in stored.values()):
         return []
     automatic = {*entries, *(name for name, uid in request["users"].items() if uid is None)}
-    added = AddedVolume(stored, entries, list_users(), automatic - {request["login"]})
-    warnings = added.set_aside(top, mount_point, {*survey.uids, *survey.gids})
-    if warnings and is_ours(top / DIRECTORY):
-        save(PEOPLE, stored, 0o600, top)
-    return warnings
+    return AddedVolume(stored, entries, list_users(), automatic - {request["login"]}).list_conflicts(top)
 
 
 def admit(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     """Examine each data volume that this node has never mounted, in a directory that only root can enter."""
-    known, warnings = FSTAB.read_text().split() if FSTAB.exists() else [], []
+    known = FSTAB.read_text().split() if FSTAB.exists() else []
     for mount_point, uuid in request["volumes"].items():
         if mount_point == "/home" or f"UUID={uuid}" in known or os.path.ismount(mount_point):
             continue
@@ -132,12 +148,13 @@ def admit(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
         top.mkdir()
         output("mount", f"UUID={uuid}", str(top), timeout=600)
         try:
-            warnings += admit_volume(cluster, request, top, Path(mount_point))
+            conflicts = find_conflicts(cluster, request, top)
         finally:
             output("umount", str(top), timeout=600)
             top.rmdir()
             top.parent.rmdir()
-    return {"changed": bool(warnings), "elasticluster_summary": {"warnings": warnings}}
+        reject_conflicts(conflicts, Path(mount_point), Path("/root/volume"), f"UUID={uuid}")
+    return {"changed": False}
 
 
 def merge(entries: dict[str, Entry], others: dict[str, Entry], survey: Survey) -> None:
@@ -425,12 +442,10 @@ def assign(cluster: str, request: dict[str, Any]) -> dict[str, Any]:
     volumes = [*map(Path, request.get("volumes", ()))]
     mount_points = [*map(str, volumes), *request.get("mounts", ())]
     survey = Survey(HOME, mount_points)
-    entries, warnings = load_entries(cluster, [volume for volume in volumes if volume != HOME], survey)
-    if warnings:
-        survey = Survey(HOME, mount_points)
+    entries = load_entries(cluster, [volume for volume in volumes if volume != HOME], survey)
+    warnings: list[str] = []
     if not entries:
-        entries, recovered = recover_entries(cluster, people, request, survey)
-        warnings += recovered
+        entries, warnings = recover_entries(cluster, people, request, survey)
     check_others(entries, request["users"])
     taken = {*request["users"], *request["groups"], *list_groups()}
     renamed = rename_displaced(entries, cluster, {*taken, *survey.homes})

@@ -41,8 +41,8 @@ def assume_memberships(entries: Collection[Entry], survey: Survey) -> None:
         entry.setdefault("groups", {str(gid): get_class(entry) for gid in gids if is_latest})
 
 
-def walk_deeply(top: Path, mounts: Container[str]) -> Iterator[tuple[int, str, str, os.stat_result]]:
-    """Yield the directory's descriptor, name, path and status of each file, without following links.
+def walk_deeply(top: Path, mounts: Container[str]) -> Iterator[tuple[int, str, str, int]]:
+    """Yield the directory's descriptor, name, path and GID of each file, without following links.
 
     Users can nest directories beyond the limits on recursion, descriptors and the length of a path. This
     therefore keeps only one directory open, and returns through ``..``.
@@ -56,7 +56,7 @@ def walk_deeply(top: Path, mounts: Container[str]) -> Iterator[tuple[int, str, s
 
     try:
         levels = [(os.fstat(descriptor), os.listdir(descriptor))]  # noqa: PTH208 - a descriptor
-        yield descriptor, ".", path, levels[0][0]
+        yield descriptor, ".", path, levels[0][0].st_gid
         while levels[0][1] or len(levels) > 1:
             if not levels[-1][1]:
                 levels.pop()
@@ -69,7 +69,7 @@ def walk_deeply(top: Path, mounts: Container[str]) -> Iterator[tuple[int, str, s
             if (child := f"{path}/{name}") not in mounts:
                 with contextlib.suppress(OSError):  # it has vanished
                     status = os.stat(name, dir_fd=descriptor, follow_symlinks=False)
-                    yield descriptor, name, child, status
+                    yield descriptor, name, child, status.st_gid
                     if stat.S_ISDIR(status.st_mode):
                         enter(name)
                         path = child
@@ -79,15 +79,12 @@ def walk_deeply(top: Path, mounts: Container[str]) -> Iterator[tuple[int, str, s
         os.close(descriptor)
 
 
-def change_ids(
-    top: Path, uids: Mapping[int, int], gids: Mapping[int, int], skipped: Container[str] = ()
-) -> None:
-    """Replace the IDs in a directory tree, except those of the `skipped` paths and on other mounts."""
-    for descriptor, name, path, status in walk_deeply(top, {*map(str, list_mounts())}):
-        ids = uids.get(status.st_uid, -1), gids.get(status.st_gid, -1)
-        if ids != (-1, -1) and path not in skipped:
-            with contextlib.suppress(OSError):  # it has vanished, or the caller will find it unchanged
-                os.chown(name, *ids, dir_fd=descriptor, follow_symlinks=False)
+def change_gids(top: Path, gids: Mapping[int, int], skipped: set[str]) -> None:
+    """Replace the GIDs in a directory tree, except those of the `skipped` paths and on other mounts."""
+    for descriptor, name, path, gid in walk_deeply(top, {*map(str, list_mounts())}):
+        if gid in gids and path not in skipped:
+            with contextlib.suppress(OSError):  # it has vanished, or `Teams` will find it unchanged
+                os.chown(name, -1, gids[gid], dir_fd=descriptor, follow_symlinks=False)
 
 
 def find_ancestor(path: str, directories: Iterable[str]) -> str:
@@ -161,7 +158,7 @@ class Teams:
         directories = {name: file for name, file in directories.items() if file.gid == self._gids[name]}
         # Each directory's GID changes with its name, so that an interrupted setup can be repeated.
         for top in self._tops:
-            change_ids(top, {}, new_gids, {str(file.path.resolve()) for file in directories.values()})
+            change_gids(top, new_gids, {str(file.path.resolve()) for file in directories.values()})
         for file in Survey(self._home, self._mount_points).files:
             if file.gid in new_gids and file not in directories.values():
                 self._reject(file, f"; its other files now have the GID {new_gids[file.gid]}")
