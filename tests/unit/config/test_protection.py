@@ -99,13 +99,13 @@ def test_protective_setting_that_is_replaced_or_has_no_effect_is_one_error(files
 @pytest.mark.parametrize(
     ("name", "text", "is_error"),
     [
-        ("limits.cfg", f"{CLUSTER}\nlifetime=8h", True),
+        ("limits.cfg", f"{CLUSTER}\nbudget=50", True),
         ("mine/limits.conf", f"{SETUP}\n{JOBS}", True),
-        ("limits.cfg", f"{CLUSTER}\nlifetime=2h", False),
+        ("lab.conf.2026-10-01", f"{CLUSTER}\nlifetime=8h", False),
         ("limits.cfg", f"{CLUSTER}\ndescription=Lab", False),
         ("limits.cfg", "[cluster/other]\nlifetime=8h", False),
         *(
-            (name, f"{CLUSTER}\nlifetime=8h", False)
+            (name, f"{CLUSTER}\nbudget=50", False)
             for name in ("a.conf~", "#a.conf#", "a.conf.bak", "a.conf.bak2", "a.cfg.disabled", "old/a.conf")
         ),
     ],
