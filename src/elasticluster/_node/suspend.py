@@ -17,6 +17,7 @@ from elasticluster.playbooks.nodelib import output, run
 
 SUSPENDED = Path("/run/elasticluster-suspended")
 _CONTINUE = f"kill -CONT $(cat {SUSPENDED}) 2>/dev/null; rm -f {SUSPENDED}"
+_TIMER = "elasticluster-continue"  # in case the client dies
 _FIRST_UID = 1000
 _SYSTEM_UIDS = range(60001, 65536)  # systemd's dynamic users, and nobody
 _SESSION_PROGRAMS = frozenset({"sshd", "sshd-session", "systemd", "(sd-pam)"})  # our commands need them
@@ -28,8 +29,7 @@ def read_status(pid: int) -> dict[str, str]:
     return {key: value.strip() for key, _, value in (line.partition(":") for line in lines)}
 
 
-def list_ancestors() -> Iterator[int]:
-    pid = os.getpid()
+def list_ancestors(pid: int) -> Iterator[int]:
     while pid:
         yield pid
         pid = int(read_status(pid)["PPid"])
@@ -37,7 +37,7 @@ def list_ancestors() -> Iterator[int]:
 
 def list_running() -> Iterator[int]:
     """Yield the users' processes, except those that are stopped already, and must stay so."""
-    for pid in {int(path.name) for path in Path("/proc").glob("[0-9]*")} - {*list_ancestors()}:
+    for pid in {int(path.name) for path in Path("/proc").glob("[0-9]*")} - {*list_ancestors(os.getpid())}:
         with contextlib.suppress(OSError):
             status = read_status(pid)
             uid = int(status["Uid"].split()[1])
@@ -46,15 +46,24 @@ def list_running() -> Iterator[int]:
                 yield pid
 
 
+def list_affected(pid: int) -> Iterator[int]:
+    """Yield a process and its running ancestors, because `sudo` stops itself when its command stops."""
+    with contextlib.suppress(OSError):
+        for other in list_ancestors(pid):
+            if other != 1 and read_status(other)["State"][0] not in "Tt":
+                yield other
+
+
 def suspend(seconds: int) -> None:
-    output("systemd-run", f"--on-active={seconds}", "--collect", "sh", "-c", _CONTINUE)  # if the client dies
+    run("systemctl", "stop", f"{_TIMER}.timer")
+    output("systemd-run", f"--unit={_TIMER}", f"--on-active={seconds}", "--collect", "sh", "-c", _CONTINUE)
     seen: set[int] = set()
     for _ in range(_ROUNDS):
         if not (new := {*list_running()} - seen):
             break
         seen |= new
         with SUSPENDED.open("a") as stream:
-            stream.writelines(f"{pid}\n" for pid in new)
+            stream.writelines(f"{pid}\n" for pid in {other for pid in new for other in list_affected(pid)})
         for pid in new:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(pid, signal.SIGSTOP)
@@ -63,6 +72,7 @@ def suspend(seconds: int) -> None:
 
 def resume() -> None:
     output("sh", "-c", _CONTINUE)
+    run("systemctl", "stop", f"{_TIMER}.timer")
 
 
 if __name__ == "__main__":
