@@ -215,6 +215,11 @@ def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, p
     assert (result.code, warning in result.output) == (code, True), result.output
     assert [record.paused for record in world.records().values()] == [target == "a"]
     assert [path.read_text() for path in Path().rglob("work/work/big")] == ["333\n"]
+    if not ending:
+        hint = result.output.split("To get all its files: elasticluster ")[1].splitlines()[0]
+        assert [command.split()[0] for command in hint.split(" && elasticluster ")] == (
+            ["resume", "cp"] if target == "a" else ["cp"]
+        )
 
 
 @pytest.mark.parametrize("pattern", ["results/**/*.csv", "results/a/*.csv"])

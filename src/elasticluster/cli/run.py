@@ -145,7 +145,10 @@ class RunJob(Command):
             with self._run, self._cancel_on_sigint(self._run):
                 return self._complete(self._run)
         except ElastiClusterError as error:
-            error.exit_code = _FAILED
+            error.exit_code, config = _FAILED, self.params.config
+            if config and not (self._run or self.params.rest or os.path.lexists(config)):
+                hint = "If `-c` is an option of your command, put the command after `--`."
+                error.hint = f"{error.hint}\n{hint}".strip()
             raise
         except Exception as error:
             hint = f"Please rerun with -vvv and report the traceback.\n{self.how_to_go_on()}"

@@ -38,6 +38,10 @@ from elasticluster.ssh.secrets import SECRET, Secrets
 
 _DOTENV_RE = re.compile(r"\.env(rc|\..+)?|.+\.env")
 _HERE_DOCUMENT_RE = re.compile(r"""(?m)^[^#\n]*(?<!<)<<-?\s*[\\'"]?[A-Za-z_]""")
+_READ_HINTS: dict[int | None, str] = {
+    errno.EFBIG: "Send data with `--upload`, and read it from a script.",
+    errno.ENOENT: "To run a command instead of a script, put it after `--`.",
+}
 _LEAVE_OUT = "To leave it out, use `--exclude`."
 
 
@@ -49,7 +53,7 @@ def read_script(path: str) -> str:
         data = read_limited(path, SCRIPT_BYTES)
         decoded = decode_file(data)
     except OSError as error:
-        hint = "Send data with `--upload`, and read it from a script." if error.errno == errno.EFBIG else ""
+        hint = _READ_HINTS.get(error.errno, "")
         raise UsageError(f"Cannot read the job script {path}: {error.strerror}.", hint=hint) from error
     except UnicodeError as error:
         raise UsageError(

@@ -58,6 +58,8 @@ from elasticluster.exceptions import (
 from elasticluster.model import RunRecord
 from elasticluster.state.pending import Pending, discard_pending, save_pending
 
+_UNFETCHED = "its results were not all fetched"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunResult:
@@ -552,7 +554,7 @@ class Run:
             is_stranded = state.record.owns_cluster and any(follower.outside or ())
             is_worth_keeping = self._report_tasks(follower, outcome) or is_stopped
             if (doubts or is_stranded) and not (ending or follower.was_cancelled):
-                outcome = replace(outcome, exit_code=FAILED, error="its results were not all fetched")
+                outcome = replace(outcome, exit_code=FAILED, error=_UNFETCHED)
             elif is_worth_keeping and not doubts:
                 doubts = ["The run has not succeeded, so its directory is kept for another attempt."]
             outcome = replace(outcome, warnings=[*outcome.warnings, *doubts])
@@ -590,14 +592,21 @@ class Run:
     def describe_next_steps(self) -> str:
         """Return how to continue or repeat the run, or an empty string if nothing is left to do."""
         if not self._state.is_pending():
-            rerun = CommandLine("run", "--rerun", self.name)
-            return f"To run it again in the same directory: {rerun}" if self._state.find_kept() else ""
+            kept = self._state.find_kept()
+            return "\n".join(self._suggest_for_kept(kept)) if kept else ""
         record = self.cluster.record
         lines = [f"To continue: {CommandLine('run', '--attach', self.name)}"]
         if self._state.record.owns_cluster:
             lines.insert(0, f"Cluster `{record.name}` is {'paused' if record.paused else 'still running'}.")
             lines.append(format_stop_hint(record))
         return "\n".join(lines)
+
+    def _suggest_for_kept(self, run: RunRecord) -> Iterator[str]:
+        if run.fetch and run.error == _UNFETCHED:  # a rerun would repeat the patterns
+            resume = [CommandLine("resume", self.cluster.name)] * self.cluster.record.paused
+            commands = [*resume, CommandLine("cp", f"{run.name}:", run.results)]
+            yield f"To get all its files: {' && '.join(map(str, commands))}"
+        yield f"To run it again in the same directory: {CommandLine('run', '--rerun', run.name)}"
 
     @contextlib.contextmanager
     def _add_hints(self) -> Iterator[None]:
