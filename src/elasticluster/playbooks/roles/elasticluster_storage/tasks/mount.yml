@@ -63,7 +63,7 @@
   loop: "{{ {'scratch': elasticluster_storage_scratch, 'buckets': elasticluster_storage_buckets} | dict2items }}"
   loop_control: {label: "{{ item.key }}"}
   vars:
-    elasticluster_storage_reasons: "{{ item.value.stdout_lines | select('match', 'deferred ') | map('replace', 'deferred ', '', 1) }}"
+    elasticluster_storage_reasons: "{{ item.value.stdout_lines | default([]) | select('match', 'deferred ') | map('replace', 'deferred ', '', 1) }}"
   when: elasticluster_storage_reasons | length > 0
 
 - name: Report foreign disks and empty buckets
