@@ -126,7 +126,7 @@ def test_result_that_is_rewritten_with_the_same_size_and_time_is_fetched_again(w
     Path("job.sh").write_text("printf a >result; touch -d @1000000000 result")
     intercept(world, "clean", lambda work: write({work / "result": "b"}))
     world.ok("run a job.sh --results out")
-    assert Path("out/result.1").read_text() == "b"
+    assert (Path("out/result").read_text(), Path("out/result.1").read_text()) == ("b", "a")
 
 
 @pytest.mark.full
