@@ -103,7 +103,7 @@ def test_run_keeps_results_that_the_bucket_refused_until_they_are_uploaded(user,
 
 def check_other_users_cancellation_is_reported(user):
     Path("job.sh").write_text("sudo scancel $(sbatch --parsable --hold --wrap true)\n")
-    done = user.run("run", "--on", "slurm", "job.sh")
+    done = user.run("run", "--on", "slurm", "--allow-failed-jobs", "job.sh")
     assert (done.returncode, "failed: Slurm reports CANCELLED" in done.stderr) == (0, True), done.stderr
 
 
