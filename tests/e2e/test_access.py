@@ -353,7 +353,7 @@ def test_failing_proxy_command_is_reported(plain: Any) -> None:
     assert failed.returncode == 4
     assert re.search(
         r"^  frontend001: proxy command: 127\.0\.0\.1:\d+ .*"
-        rf"`{re.escape(command)}` .*\b9: the gate is closed",
+        rf"`{re.escape(command)}`: the gate is closed",
         failed.stdout,
         re.MULTILINE,
     )

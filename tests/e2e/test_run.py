@@ -337,7 +337,7 @@ def test_run_can_be_reattached_after_being_killed_in_any_phase(user, engine):
     assert user.run("run", "--attach", name).returncode == 7
     assert Path("other/count").read_text() == "once\n"
     assert Path("other/copy").read_bytes() == Path("in/large").read_bytes()
-    assert len([*Path("other").iterdir()]) == 3  # with one Slurm log
+    assert len([*Path("other").iterdir()]) == 4  # with one Slurm log, and `home` for the file `go`
     assert_nothing_left(user, engine)
 
 
@@ -349,7 +349,7 @@ def test_elastic_cluster_is_kept_after_a_run_if_other_jobs_are_queued(user, engi
         (name,) = open_repository(user).store.names()
     ours = {"label": f"elasticluster.uuid={user.uuids()[0]}"}
     engine.containers.list(filters=ours)[0].wait(timeout=400)
-    assert user.ok("run", "--attach", name) == "compute001\n"
+    assert user.ok("run", "--attach", name, "--allow-failed-jobs") == "compute001\n"
     assert user.ssh("squeue -h -o %T; ls elasticluster-runs", name).split() == ["PENDING", name]
 
 
