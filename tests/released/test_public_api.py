@@ -1,4 +1,4 @@
-"""The manual lists each public name, and those of the previous release still take the same arguments."""
+"""The manual lists each public name, and those of the latest release still take the same arguments."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from functools import cached_property
 
 from tests.support.paths import RELEASED
 from tests.support.released.public_api import describe_arguments, list_public_names, read_directives, resolve
-from tests.support.released.record import PREVIOUS
+from tests.support.released.record import LATEST
 
 _ROUTINES = (property, cached_property, classmethod, staticmethod)
 
 
 def read_released_api() -> dict[str, str]:
-    lines = (RELEASED / PREVIOUS / "api.txt").read_text().splitlines()
+    lines = (RELEASED / LATEST / "api.txt").read_text().splitlines()
     return {name: arguments for name, _, arguments in (line.partition(" ") for line in lines)}
 
 

@@ -18,7 +18,7 @@ import pytest
 from tests.support.fork_server import build_cli_command
 from tests.support.paths import RELEASED, ROOT
 from tests.support.released.interface import INVENTORIES
-from tests.support.released.record import INPUTS, PREVIOUS, RELEASES, Home, calls, mark_slow
+from tests.support.released.record import INPUTS, LATEST, PREVIOUS, RELEASES, Home, calls, mark_slow
 
 pytestmark = pytest.mark.usefixtures("source")
 
@@ -45,8 +45,8 @@ def parse_features(lines: Iterable[str]) -> set[tuple[str, str]]:
 
 
 @pytest.mark.parametrize("name", INVENTORIES)
-def test_features_of_the_previous_release_still_exist(name: str) -> None:
-    released = parse_features((RELEASED / PREVIOUS / name).read_text().splitlines())
+def test_features_of_the_latest_release_still_exist(name: str) -> None:
+    released = parse_features((RELEASED / LATEST / name).read_text().splitlines())
     assert sorted(released - parse_features(INVENTORIES[name]())) == []
 
 
@@ -63,7 +63,7 @@ def lacking(then: Any, now: Any) -> list[str]:
 
 
 def test_commands_keep_their_exit_codes_and_output_fields(home: Home) -> None:
-    for then in calls(PREVIOUS):
+    for then in calls(LATEST):
         now = home.call(then["line"])
         assert now["status"] == then["status"], now
         assert lacking(then.get("fields"), now.get("fields")) == [], now
@@ -81,7 +81,7 @@ def strip_wording(output: str) -> list[list[str]]:
 def test_sample_program_output_is_unchanged(home: Home) -> None:
     done = home.run(f"python {INPUTS}/program.py")
     assert done.returncode == 0, done.stderr
-    assert strip_wording(done.stdout) == strip_wording((RELEASED / PREVIOUS / "program.txt").read_text())
+    assert strip_wording(done.stdout) == strip_wording((RELEASED / LATEST / "program.txt").read_text())
 
 
 def list_and_stop(home: Home, name: str, command: str = "elasticluster") -> None:

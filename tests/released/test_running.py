@@ -109,7 +109,11 @@ def test_attaching_to_a_detached_run_fetches_its_results_and_cleans_up(site, rel
     for task in (1, 2):
         assert result.output.count(f"task {task} got two words\n") == 1
         assert (site.home / f"out/output.{task}").read_text() == "DATA\n"
-    assert not site.machine("frontend001").exists("/home/admin/elasticluster-runs")
+    is_kept = release in RELEASES[6:]  # since 3.0.0, an array with failed tasks waits for a rerun
+    assert site.machine("frontend001").exists("/home/admin/elasticluster-runs") == is_kept
+    if is_kept:
+        assert site.world.records()[run["name"]].paused
+        site.ok(f"stop --yes {run['name']}")
     assert not site.instances
     assert not site.world.records()
 

@@ -77,6 +77,7 @@ def test_upgrade_moves_internal_state_from_the_extra_dict_to_record_fields(name)
         ("560ccbab", ["notify_url"]),
         ("30e2cf1d", ["overrides", "runs"]),
         ("7292c0a8", ["has_worked", "waiting_edit", "fallback"]),
+        ("56cb71b6", ["kept_files", "pause_backup", "config_files", "template_counts", "rosters"]),
     ],
 )
 def test_records_from_previous_releases_load_without_data_loss(commit, added):

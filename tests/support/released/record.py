@@ -23,8 +23,9 @@ from tests.support.released.interface import INVENTORIES
 from tests.support.released.public_api import describe_arguments, list_public_names
 
 INPUTS = Path(__file__).parent
-RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5", "6ca761e9")
-PREVIOUS = "6ca761e9"  # the release whose manual is promised
+RELEASES = ("3b65a5c", "a8d6ee0", "dc28b0ab", "59ff8519", "f51eb8a5", "6ca761e9", "56cb71b6")
+LATEST = RELEASES[-1]  # the release whose interface is promised
+PREVIOUS = "6ca761e9"  # the release that users upgrade from
 
 
 def mark_slow(releases, in_ci=(PREVIOUS,)):
