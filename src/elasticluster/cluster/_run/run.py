@@ -348,6 +348,7 @@ class Run:
         if not self._depth:
             with contextlib.ExitStack() as stack:
                 stack.enter_context(lock_run(state.handle, self.name))
+                state.upgrade_autoscaler()
                 if state.is_stored and not state.is_finished:  # another client may have advanced it
                     self.cluster.reload()
                     options = state.record

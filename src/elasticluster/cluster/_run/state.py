@@ -11,6 +11,7 @@ from typing import Any
 from elasticluster.cluster._cluster import Cluster
 from elasticluster.cluster._core.handle import Handle, IfChanged, Wait
 from elasticluster.cluster._history.recorder import Recorder
+from elasticluster.cluster._installation import hooks
 from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._jobs.replies import Changes
 from elasticluster.cluster._jobs.runs import read_kept_runs, read_runs, store_run
@@ -19,6 +20,7 @@ from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.interfaces.systems import HOME
 from elasticluster.engine.removal.new_files import is_home_deleted, list_volume_mounts
 from elasticluster.engine.storage.scratch import is_below, list_scratch_mounts
+from elasticluster.exceptions import ClusterLocked
 from elasticluster.model import RunRecord
 
 
@@ -46,6 +48,14 @@ class RunState:
     def lock(self) -> contextlib.AbstractContextManager[None]:
         """Lock the cluster, which other commands may change at any time between a run's steps."""
         return self.handle.lock(Wait.ANYONE, IfChanged.RELOAD)
+
+    def upgrade_autoscaler(self) -> None:
+        """Restart a background autoscaler of an earlier release, which blocks every change to the record."""
+        try:
+            self.handle.store.check_upgrade(self.handle.record)
+        except ClusterLocked:
+            with self.lock():
+                hooks.upgrade(self.handle)
 
     def read_runs(self) -> list[RunRecord]:
         return read_runs(self.handle.repository.store, self.handle.record)
