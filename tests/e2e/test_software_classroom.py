@@ -212,15 +212,15 @@ def test_student_reaches_nothing_private(classroom):
     assert classroom.ssh("ss -Hltn sport = 2019") == ""  # Caddy's administration port
 
 
-def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classroom):
+def test_failed_logins_slow_down_one_user_and_a_reset_ends_their_sessions(classroom, monkeypatch):
     logins, student = classroom.read_handout(), classroom.connect("jg2")
     assert student.log_in(logins["jg2"]["password"]) == 302
     assert 429 in [classroom.connect("jg2").log_in("wrong") for _ in range(9)]
     assert classroom.connect("JG").log_in(logins["jg"]["password"]) == 302
 
     password = classroom.read_handout("reset-password", "jg2")["jg2"]["password"]
-    home = classroom.teacher.home / ".elasticluster"
-    cluster = elasticluster.load("physics", config=home / "config", storage=home / "storage")
+    monkeypatch.setenv("HOME", str(classroom.teacher.home))
+    cluster = elasticluster.load("physics")
     assert [login.password for login in cluster.handout("jg2").users] == [password]
     assert cluster.reset_password("kim0").users[0].password != logins["kim0"]["password"]
     assert student.request("GET", "/hub/home", allow_redirects=False).status_code == 302
