@@ -83,7 +83,8 @@ def test_extend_postpones_the_deadline_on_the_frontend(user):
     user.ok("extend", "slurm", "8h")
     expires = read_status(user)["limits"]["expires"]
     assert expires > before
-    assert f"{int(expires)} lifetime" in user.ssh("sudo cat /var/lib/elasticluster-limits/deadlines")
+    deadline = user.ssh("sudo grep lifetime /var/lib/elasticluster-limits/deadlines").split()[0]
+    assert int(deadline) == pytest.approx(expires, abs=60)  # the node converts it to its own clock
 
 
 def test_pause_and_resume_keep_the_files(user):
