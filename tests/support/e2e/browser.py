@@ -75,7 +75,10 @@ class Browser:
                 shown = f"({error})"
             # Chromium aborts pending requests when the host's interfaces change, as when a container starts.
             # If the page's own request is one of them, an error page takes its place.
-            if any("ERR_NETWORK_CHANGED" in message for message in (*log, shown)):
+            if "ERR_NETWORK_CHANGED" in shown:  # reloading would submit a form again
+                self.go(call(f"{self._session}/url", method="GET"))
+                return False
+            if any("ERR_NETWORK_CHANGED" in message for message in log):
                 self._reload()
                 return False
             return text in shown
