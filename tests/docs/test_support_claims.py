@@ -13,6 +13,7 @@ pytestmark = pytest.mark.integration
 LIFECYCLE = "test_lifecycle.py::test_lifecycle_suite_passes_on_containers"
 SLURM = "test_local_slurm.py::test_srun_runs_on_both_compute_nodes"
 MACHINES = "test_machines.py::test_two_node_job_sees_shared_home"
+RUN = "test_run.py::test_cluster_created_for_a_detached_run_accepts_other_runs"
 
 EVIDENCE = {  # tests in tests/e2e, by the start of the row's name and the column
     ("Slurm", "Debian 13"): [
@@ -44,6 +45,12 @@ EVIDENCE = {  # tests in tests/e2e, by the start of the row's name and the colum
         "test_software.py::test_user_logs_in_to_jupyterhub_and_runs_a_notebook[alice-bob]",
         "test_software.py::test_job_runs_ansible",
     ],
+    ("`run`", "Slurm"): [
+        f"{RUN}[slurm]",
+        "test_machine_run.py::test_run_returns_its_results_and_leaves_nothing",
+    ],
+    ("`run`", "Grid Engine"): [f"{RUN}[gridengine]"],
+    ("`run`", "HTCondor"): [f"{RUN}[htcondor]"],
     ("Docker", "Status"): [f"{LIFECYCLE}[slurm]"],
     ("Existing hosts", "Status"): [
         "test_existing_hosts.py::test_hosts_of_a_stopped_cluster_can_run_hadoop_or_spark_again[hadoop]",
