@@ -364,7 +364,10 @@ def test_student_is_warned_before_the_time_limit_and_told_the_reason_afterward(c
 
     window.start_server("short")
     window.check_page("reaches its time limit in about", "time-limit", 300)
-    window.check_page("has reached its time limit", "time-limit-reached", 240)
+    wait_for(lambda: shows(window, "has reached its time limit"), 240)  # a reload would leave JupyterLab
+    window.read_errors()  # or they would cause one
+    window.check_page("has reached its time limit", "time-limit-reached")
+    wait_for(lambda: window.visit("hub/home") or shows(window, "time limit"), 60)  # the hub has to ask Slurm
     for path in ("user/ada/lab", "hub/home", "hub/spawn"):
         window.visit(path)
         window.check_page("reached its time limit", f"after-{path.rpartition('/')[2]}")
