@@ -56,6 +56,18 @@ def test_chosen_password_is_stored_as_a_hash_and_never_printed(tmp_path, monkeyp
     assert [passwords.read_printable_password(name) for name in ("ada", "grace")] == ["", "secret"]
 
 
+@pytest.mark.parametrize("is_first_setup", [True, False])
+def test_setup_names_the_users_whose_passwords_are_missing_from_an_earlier_handout(
+    tmp_path, monkeypatch, capsys, is_first_setup
+):
+    monkeypatch.setattr(passwords, "PASSWORDS", tmp_path / "new" if is_first_setup else tmp_path)
+    monkeypatch.setattr(passwords, "list_accounts", lambda cluster: None)
+    monkeypatch.setattr(passwords, "write_password", lambda user: None)
+    passwords.update("physics", "1024", "ada", "alan", "grace", "directory-user", "edsger")
+    notices = json.loads(capsys.readouterr().out)["elasticluster_summary"]["notices"]
+    assert [notice.partition(": ")[2] for notice in notices] == ([] if is_first_setup else ["edsger."])
+
+
 def test_user_without_a_password_cannot_log_in_with_an_empty_one():
     assert not credentials.is_correct("", credentials.read_password("alan"))
 

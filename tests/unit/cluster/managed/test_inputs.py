@@ -8,17 +8,19 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+import yaml
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from elasticluster.cluster._frontend.bundle import LOCKS, Bundle, bundle_software
-from elasticluster.cluster._frontend.maintenance import find_proxy
+from elasticluster.cluster._frontend.maintenance import build_bootstrap, find_proxy
 from elasticluster.config import inputs
 from elasticluster.config.inputs import check_inputs, find_inputs, find_problems, relocate
 from elasticluster.exceptions import ConfigurationError
 from elasticluster.model import ClusterRecord, ComponentRef, Login, NodeRecord, NodeSpec
 from elasticluster.providers.bundled import EXTRAS
 from elasticluster.setup.settings import SITE
+from elasticluster.setup.systems import ROLES
 
 ROOT = Path(__file__).parents[4]
 CLOUD = ComponentRef(type="ec2_boto", args={"ec2_secret_key": "a-secret-of-the-user"})
@@ -267,3 +269,13 @@ def test_file_is_copied_if_a_custom_variable_reuses_the_name_of_a_bundled_one(tm
 def test_proxy_is_read_from_the_current_or_legacy_variable(name):
     record = build_record(build_setup(environment_vars={"n": {name: "http://proxy:3128"}}))
     assert find_proxy(record, record.nodes[0]) == "http://proxy:3128"
+
+
+def test_frontend_is_bootstrapped_with_the_arguments_in_the_order_that_the_role_uses():
+    names = [f"common_{name}" for name in ("proxy_url", "package_mirror", "security_mirror", "epel_mirror")]
+    record = build_record(build_setup(environment_vars={"n": dict(zip(names, names, strict=True))}))
+    argv = build_bootstrap(record, record.nodes[0]).argv
+    given = argv[argv.index("bootstrap.sh") + 1 :]
+    expected = yaml.safe_load((ROLES / "common/vars/main.yml").read_text())["common_bootstrap_arguments"]
+    values = {"inventory_hostname": "n001", "ansible_user": "debian", **{name: name for name in names}}
+    assert {name: given[expected.index(f"{{{{ {name} }}}}")] for name in values} == values
