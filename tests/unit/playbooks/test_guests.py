@@ -423,13 +423,17 @@ def test_edited_roster_keeps_the_accounts_of_those_who_stay_or_return(assign, ed
 
 
 @pytest.mark.parametrize("columns", ["Name,Email,Student ID", "Name,Email,Student ID,Username"])
-def test_namesake_in_another_class_gets_no_account_by_a_reused_address(assign, columns):
+@pytest.mark.parametrize("joins_late", [False, True])
+def test_namesake_in_another_class_gets_no_account_by_a_reused_address(assign, columns, joins_late):
     def list_rows(number, *others):
         row = ["Wei Li", "wli@a.example", number, "wli"][: columns.count(",") + 1]
         return [columns, ",".join(row), *(name + "," * columns.count(",") for name in others)]
 
     before = assign(list_rows("20260002", "Ada Lovelace", "Alan Turing"))
-    after = assign(list_rows("20270003", "Emmy Noether", "Kurt Goedel"), cluster="second")
+    rows = list_rows("20270003", "Emmy Noether", "Kurt Goedel")
+    if joins_late:
+        assign([columns, *rows[2:]], cluster="second")
+    after = assign(rows, cluster="second")
     assert before["wli"] not in after.values()
     returned = assign(list_rows("20260002", "Grace Hopper", "Mary Somerville"), cluster="third")
     assert returned["wli"] == before["wli"]

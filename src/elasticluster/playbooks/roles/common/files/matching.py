@@ -157,7 +157,8 @@ class Matcher:
         mark_series(left)
         self._people, self._continued = people, self._list_continued_classes(left)
         named = [person["words"] for person in left if not is_numbered(person)]
-        self._is_new_roster = sum(map({*self._words.values()}.__contains__, named)) <= len(named) / 2
+        earlier = {words for name, words in self._words.items() if name not in self._classmates}
+        self._is_new_roster = sum(words in earlier for words in named) <= len(named) / 2
         for is_same in self._list_rules():
             free = [name for name in self._entries if name not in known and name not in self.held]
             found = [(person, self._select(person, free, is_same)) for person in left]
