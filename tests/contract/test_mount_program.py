@@ -104,7 +104,7 @@ def test_added_volume_with_a_guests_uid_is_mounted_only_after_the_steps_in_the_e
         mount -t tmpfs tmpfs /root; sudo() {{ "$@"; }}
         if /usr/bin/python3 guests.py admit second <request 2>error; then echo accepted; fi
         find data /run -maxdepth 1 -name essay -o -name 'elasticluster*'
-        eval "$(sed 's/.*`setup`: //; s/ ([^)]*)//g; s/; then/;/g; s/=UID ACCOUNT/=20001 root/' error)"
+        eval "$(sed 's/.*`setup`: //; s/ ([^)]*)//g; s/; then/;/g; s/=UID000 ACCOUNT/=20001000 root/' error)"
         /usr/bin/python3 guests.py admit second <request >&2
         stat -c %u:%g data/essay
     """
@@ -112,7 +112,7 @@ def test_added_volume_with_a_guests_uid_is_mounted_only_after_the_steps_in_the_e
     (tmp_path / "request").write_text(json.dumps(request))
     command = ["unshare", "--mount", "sh", "-ec", script]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert done.stdout == "0:0\n", done.stderr
+    assert done.stdout == "0:20001000\n", done.stderr
     assert "UID 20001 was an unknown owner, and is now bob" in (tmp_path / "error").read_text()
 
 

@@ -1,7 +1,9 @@
 """A volume's files go to nobody who has their owner's ID by chance. The files and their owners are real."""
 
 import os
+import re
 import shutil
+import subprocess
 
 import pytest
 
@@ -21,9 +23,10 @@ class Site:
         self.cluster = 0
         self.start_cluster()
 
-    def start_cluster(self):
-        shutil.rmtree(self.home, ignore_errors=True)
-        (self.home / guests.DIRECTORY).mkdir(parents=True)
+    def start_cluster(self, *, keeps_home=False):
+        if not keeps_home:
+            shutil.rmtree(self.home, ignore_errors=True)
+            (self.home / guests.DIRECTORY).mkdir(parents=True)
         self.cluster += 1
         self.users.clear()
 
@@ -35,7 +38,8 @@ class Site:
         return " ".join(result["elasticluster_summary"]["warnings"])
 
     def find_conflicts(self, **users):
-        return guests.find_conflicts(str(self.cluster), {"login": "debian", "users": users}, self.data)
+        found = guests.find_conflicts(str(self.cluster), {"login": "debian", "users": users}, self.data)
+        return [conflict.description for conflict in found]
 
     def write(self, uid, gid=None, name="essay"):
         path = self.data / name
@@ -97,13 +101,41 @@ def test_same_students_keep_their_files_and_their_group(site, roster, late):
     assert not site.find_conflicts()
 
 
-def test_team_does_not_get_the_files_of_an_earlier_class(site):
-    site.set_up([ADA], site.data, team=["ada"])
+@pytest.mark.parametrize("keeps_home", [False, True])
+def test_team_does_not_get_the_files_of_an_earlier_class(site, keeps_home):
+    site.set_up([ADA], site.data, *[site.home] * keeps_home, team=["ada"])
     site.write(0, TEAM)
-    site.start_cluster()
+    site.start_cluster(keeps_home=keeps_home)
     site.set_up([BOB], team=["bob"])
     (conflict,) = site.find_conflicts()
     assert conflict.startswith(f"GID {TEAM} ")
+
+
+def test_guest_does_not_get_the_files_that_an_earlier_guest_could_read_through_their_own_group(site):
+    site.set_up([ADA], site.data)
+    site.write(0, GUEST)
+    site.start_cluster()
+    site.set_up([BOB])
+    assert site.find_conflicts() == [f"UID {GUEST} was Ada King ada@a.example, and is now bob"]
+
+
+def test_steps_in_the_error_keep_the_files_of_each_student_apart_if_their_uids_have_shifted(site):
+    roster = [BOB, "Cy Reed,cy@a.example", "Di Stone,di@a.example"]
+    site.set_up(roster, site.data)
+    before = {**site.users}
+    for name, uid in before.items():
+        site.write(uid, TEAM, name)
+    site.start_cluster()
+    site.set_up([ADA, *roster], site.home)
+    site.cluster += 1
+    with pytest.raises(SystemExit) as error:
+        site.set_up([ADA, *roster], site.home, site.data)
+
+    move, give, _ = re.sub(r" \(.*?\)|sudo ", "", str(error.value).partition("`setup`: ")[2]).split("; then ")
+    gifts = [give.replace("UID000 ACCOUNT", f"{uid}000 {site.users[name]}") for name, uid in before.items()]
+    subprocess.run(["sh", "-ec", "\n".join([move, *gifts])], check=True)
+    found = {name: (site.data / name).stat() for name in before}
+    assert all((info.st_uid, info.st_gid) == (site.users[name], TEAM) for name, info in found.items())
 
 
 def test_only_a_configured_uid_claims_the_files_of_an_unknown_owner(site):

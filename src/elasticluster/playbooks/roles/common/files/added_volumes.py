@@ -11,11 +11,17 @@ import os
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from elasticluster.playbooks.roles.common.files.classes import get_class
 from elasticluster.playbooks.roles.common.files.matching import Entry, Matcher, describe
 from elasticluster.playbooks.roles.common.files.owners import list_groups, list_mounts
 from elasticluster.playbooks.roles.common.files.teams import walk_deeply
+
+
+class Conflict(NamedTuple):
+    ids: str  # separated by spaces, each as ``chown`` takes it
+    description: str
 
 
 def list_ids(top: Path) -> tuple[set[int], set[int]]:
@@ -67,7 +73,7 @@ class AddedVolume:
     def _find_reused_gids(self) -> Iterator[int]:
         """Yield the groups that another class used on the volume, and that a stranger to it has joined."""
         returning = {person["user"] for person in self._known.values()}
-        counts = Counter(get_class(self._stored[name]) for name in self._known)
+        counts = Counter(get_class(self._stored[name]) for name in self._known if self._known[name]["active"])
         active = sum(entry["active"] for entry in self._entries.values())
         continued = {label for label, count in counts.items() if count > active / 2}
         used = {item for entry in self._stored.values() for item in entry.get("groups", {}).items()}
@@ -76,20 +82,26 @@ class AddedVolume:
                 if any(number == gid and other not in (label, *continued) for number, other in used):
                     yield int(gid)
 
-    def list_conflicts(self, top: Path) -> list[str]:
-        """Describe each ID of the files below `top` that would give them to someone else."""
+    def list_conflicts(self, top: Path) -> list[Conflict]:
+        """Return each ID of the files below `top` that would give them to someone else."""
         if not (self._holders or self._gids):
             return []
         uids, gids = list_ids(top)
         owners = {entry["uid"]: describe(entry) for entry in self._stored.values()}
         groups = {gid: name for name, gid in list_groups().items()}
         return [
-            *(
-                f"UID {uid} was {owners.get(uid, 'an unknown owner')}, and is now {self._holders[uid]}"
-                for uid in sorted(self._holders.keys() & uids)
+            *(  # an account's own group has the same number
+                Conflict(
+                    f"{uid} :{uid}", f"UID {uid} was {owners.get(uid, 'an unknown owner')}, and is now {name}"
+                )
+                for uid, name in sorted(self._holders.items())
+                if uid in uids or uid in gids
             ),
             *(
-                f"GID {gid} was a group of another class, and is now {groups.get(gid, 'a group')}"
+                Conflict(
+                    f":{gid}",
+                    f"GID {gid} was a group of another class, and is now {groups.get(gid, 'a group')}",
+                )
                 for gid in sorted(self._gids & gids)
             ),
         ]

@@ -31,7 +31,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from elasticluster.playbooks.nodelib import output, report, update_file
-from elasticluster.playbooks.roles.common.files.added_volumes import AddedVolume
+from elasticluster.playbooks.roles.common.files.added_volumes import AddedVolume, Conflict
 from elasticluster.playbooks.roles.common.files.classes import (
     Handover,
     add_number,
@@ -110,27 +110,32 @@ def load_entries(cluster: str, volumes: list[Path], survey: Survey) -> dict[str,
     return entries
 
 
-def reject_conflicts(conflicts: list[str], mount_point: Path, place: Path, device: str = "") -> None:
+def reject_conflicts(conflicts: list[Conflict], mount_point: Path, place: Path, device: str = "") -> None:
     """Exit with the steps that make a volume usable. With a `device`, it has to be mounted at `place`."""
     if not conflicts:
         return
     top, target = shlex.quote(str(place)), shlex.quote(str(mount_point))
-    steps = [
-        f"sudo chown -hR --from=UID ACCOUNT: {top} (for each owner, or with --from=:GID :GROUP for a group)",
+    ids = " ".join(conflict.ids for conflict in conflicts)
+    described = "; ".join(conflict.description for conflict in conflicts)
+    steps = [  # in one pass, an owner's new UID could be the next one's old UID
+        f"for id in {ids}; do sudo chown -hR --from=$id ${{id}}000 {top}; done (unused IDs)",
+        f"sudo chown -hR --from=UID000 ACCOUNT {top} (for each owner; a group is --from=:GID000 :GROUP)",
         f"sudo rm -rf {top}/{DIRECTORY} (the volume's list of its earlier guests)",
     ]
     if device:
         steps.insert(0, f"sudo mkdir -p {top} {target} && sudo mount {device} {top}")
         steps.append(f"sudo umount {top} && sudo mount {device} {target}")
     sys.exit(
-        f"volumes: the files in {mount_point} would go to other people: {'; '.join(conflicts)}. "
-        "Use the volume on a new cluster with an empty /home, where its owners keep their IDs. "
-        f"Or run these commands on {socket.gethostname()}, and then `setup`: {'; then '.join(steps)}"
+        f"volumes: the files in {mount_point} would go to other people: {described}. "
+        "The volume stays attached until `stop`, which deletes all data that is not on a volume. "
+        "On a new cluster with an empty /home, its owners keep their IDs. "
+        f"To use it here, run these commands on {socket.gethostname()}, and then `setup`: "
+        + "; then ".join(steps)
     )
 
 
-def find_conflicts(cluster: str, request: dict[str, Any], top: Path) -> list[str]:
-    """Describe the IDs on a volume, which is mounted at `top` for now, that are now other people's."""
+def find_conflicts(cluster: str, request: dict[str, Any], top: Path) -> list[Conflict]:
+    """Return the IDs on a volume, which is mounted at `top` for now, that are now other people's."""
     entries, stored = load(PEOPLE) or {}, load_copy(top)
     if any(entry["cluster"] == cluster for entry in stored.values()):
         return []
