@@ -70,7 +70,7 @@ def find_skipped_protection(
     """
     for warning, entry in skipped:
         section = document.sections.get(entry.section)
-        if not entry.text or (section and section.text(entry.key)):  # as in a dated copy of a file
+        if not entry.text or (section and section.text(entry.key) == entry.text):
             continue
         is_used = entry.section == DEFAULT or template in sections.list_users(entry.section)
         if is_used and _find_protective_key(entry.key):

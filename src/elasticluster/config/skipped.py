@@ -19,7 +19,7 @@ _HEADER_RE = re.compile(
     re.MULTILINE,
 )
 _SET_ASIDE_RE = re.compile(
-    r"^[.#]|~$|\.(md|rst|template|swp|tmp|rej|rpmnew|rpmsave|dpkg-\w+|ucf-\w+)$"
+    r"^[.#]|~$|\.conf[._-]\d[\d._-]*$|\.(md|rst|template|swp|tmp|rej|rpmnew|rpmsave|dpkg-\w+|ucf-\w+)$"
     r"|(^|[._-])(bak|backups?|old|orig|save|disabled|off|examples?|samples?)([._-]?\d[\d._-]*)?$",
     re.IGNORECASE,
 )

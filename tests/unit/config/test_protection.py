@@ -101,6 +101,8 @@ def test_protective_setting_that_is_replaced_or_has_no_effect_is_one_error(files
     [
         ("limits.cfg", f"{CLUSTER}\nbudget=50", True),
         ("mine/limits.conf", f"{SETUP}\n{JOBS}", True),
+        ("limits.cfg", f"{CLUSTER}\nlifetime=8h", True),
+        ("limits.cfg", f"{CLUSTER}\nlifetime=2h", False),
         ("lab.conf.2026-10-01", f"{CLUSTER}\nlifetime=8h", False),
         ("limits.cfg", f"{CLUSTER}\ndescription=Lab", False),
         ("limits.cfg", "[cluster/other]\nlifetime=8h", False),
