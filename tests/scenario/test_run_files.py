@@ -220,6 +220,7 @@ def test_unfetched_files_are_kept_if_they_may_be_needed(world, target, ending, p
         assert [command.split()[0] for command in hint.split(" && elasticluster ")] == (
             ["resume", "cp"] if target == "a" else ["cp"]
         )
+        assert ("/work/' " in hint) == (target == "a")  # its own cluster's `NAME:` is the home directory
 
 
 @pytest.mark.parametrize("pattern", ["results/**/*.csv", "results/a/*.csv"])

@@ -211,12 +211,12 @@ def _discard(command: Command, run: Run, status: RunStatus) -> None:
 
 def print_unfetched_runs(command: Command, cluster: ClusterRecord, *, can_fetch: bool) -> None:
     """Name the runs whose files may be only on a cluster that is about to be stopped."""
-    from elasticluster.cluster._jobs.runs import read_all_runs
+    from elasticluster.cluster._jobs.runs import format_copy, read_all_runs
 
     with contextlib.suppress(ElastiClusterError):  # a damaged entry must not prevent `stop`
         for run in read_all_runs(command.creator.create_repository().store, cluster):
             if run.is_kept and not (run.fetch or run.warnings):
                 continue
-            fetch = ("cp", f"{run.name}:", run.results) if run.is_kept else ("run", "--attach", run.name)
+            fetch = format_copy(run) if run.is_kept else ("run", "--attach", run.name)
             advice = f" To get them first: {command.line(*fetch)}" if can_fetch else ""
             say(printable(f"Run `{run.name}` ({run.title}) may have files that were not fetched.{advice}"))

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
+from elasticluster._node.run.links import RUNS
 from elasticluster._util.forks import ThreadLock
 from elasticluster._util.hints import CommandLine
 from elasticluster.cluster._core.handle import Handle, IfChanged, Wait
@@ -90,6 +91,16 @@ def select_any_run(store: ClusterStore, cluster: ClusterRecord, name: str) -> Ru
     return runs[name]
 
 
+def get_directory(name: str) -> str:
+    """Return a run's working directory on its cluster."""
+    return f"~/{RUNS}/{name}/work"
+
+
+def format_copy(run: RunRecord) -> tuple[str, ...]:
+    """Return the command that copies all of a run's files. With its own cluster, ``NAME:`` is the home."""
+    return "cp", f"{run.name}:{get_directory(run.name)}/" if run.owns_cluster else f"{run.name}:", run.results
+
+
 def find_run(store: ClusterStore, name: str, *, kept: bool = False) -> tuple[str, str]:
     """Return the cluster and the run that `name` refers to. The run is empty if it names only a cluster.
 
@@ -123,8 +134,7 @@ def select_run(store: ClusterStore, cluster: ClusterRecord, name: str, *, kept: 
         for run in listed
     ]
     if ended := next((run for run in listed if run.name == name and run.is_kept), None):
-        copy = CommandLine("cp", f"{name}:", ended.results)
-        hints[:0] = [f"It has ended. To get all its files: {copy}"]
+        hints[:0] = [f"It has ended. To get all its files: {CommandLine(*format_copy(ended))}"]
     raise UsageError(f"Cluster `{cluster.name}` has {problem}.", hint="\n".join(hints) or HOW_TO_KEEP * kept)
 
 

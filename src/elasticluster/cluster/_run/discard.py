@@ -12,7 +12,7 @@ from elasticluster._node.files.work import INTERNAL
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._jobs.replies import Changes, Cleaned
-from elasticluster.cluster._jobs.runs import lock_run, select_any_run, store_run
+from elasticluster.cluster._jobs.runs import select_any_run, store_run
 from elasticluster.cluster._jobs.survey import RunStatus, survey_runs
 from elasticluster.cluster._run.state import RunState
 from elasticluster.cluster._run.transfer import describe_fetch
@@ -83,7 +83,7 @@ class Disposal:
         """Delete the run's directory, unless it has changed since :meth:`list_unfetched`, and its record."""
         state, handle = self._state, self._state.handle
         name = state.record.name
-        with lock_run(handle, name), contextlib.closing(state.remote):
+        with state.attach(), contextlib.closing(state.remote):
             run = select_any_run(handle.repository.store, handle.record, name)
             if run.owns_cluster:
                 stop = CommandLine("stop", name)

@@ -12,14 +12,20 @@ from pathlib import Path
 from typing import Self, Unpack
 
 from elasticluster._compat.mapping import forward
-from elasticluster._node.run.links import RUNS
 from elasticluster._util.hints import CommandLine
 from elasticluster._util.replies import flatten
 from elasticluster.cluster._autoscaling.autoscaler import Autoscaler
 from elasticluster.cluster._cluster import Cluster, as_cluster
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._jobs.options import JobOptions, Program, TaskResult
-from elasticluster.cluster._jobs.runs import lock_run, read_runs, select_any_run, select_run, store_run
+from elasticluster.cluster._jobs.runs import (
+    format_copy,
+    get_directory,
+    read_runs,
+    select_any_run,
+    select_run,
+    store_run,
+)
 from elasticluster.cluster._jobs.survey import RunStatus
 from elasticluster.cluster._jobs.watcher import describe_watcher
 from elasticluster.cluster._run.cleanup import Cleanup
@@ -316,7 +322,7 @@ class Run:
     @property
     def directory(self) -> str:
         """The job's working directory on the cluster, for :meth:`Cluster.download`."""
-        return f"~/{RUNS}/{self.name}/work"
+        return get_directory(self.name)
 
     def poll(self) -> RunStatus:
         """Return how far the run has got, without waiting for it."""
@@ -347,8 +353,7 @@ class Run:
         state = self._state
         if not self._depth:
             with contextlib.ExitStack() as stack:
-                stack.enter_context(lock_run(state.handle, self.name))
-                state.upgrade_autoscaler()
+                stack.enter_context(state.attach())
                 if state.is_stored and not state.is_finished:  # another client may have advanced it
                     self.cluster.reload()
                     options = state.record
@@ -476,8 +481,8 @@ class Run:
             problem = f"is still {status.state}" if status.state in ("queued", "running") else "is unfinished"
             hint = f"{attach}\nTo cancel it: {CommandLine('stop', last.name)}"
             raise UsageError(f"Run `{last.name}` {problem}.", hint=hint)
-        with lock_run(self._state.handle, last.name):
-            state = RunState(self.cluster, last, stored=True)
+        state = RunState(self.cluster, last, stored=True)
+        with state.attach():
             state.tell("The results of the last attempt have not been fetched yet.")
             exit_code = 0 if status.state == "succeeded" else FAILED
             record = replace(state.record, exit_code=exit_code, error=status.reason, is_kept=True)
@@ -605,7 +610,7 @@ class Run:
     def _suggest_for_kept(self, run: RunRecord) -> Iterator[str]:
         if run.fetch and run.error == _UNFETCHED:  # a rerun would repeat the patterns
             resume = [CommandLine("resume", self.cluster.name)] * self.cluster.record.paused
-            commands = [*resume, CommandLine("cp", f"{run.name}:", run.results)]
+            commands = [*resume, CommandLine(*format_copy(run))]
             yield f"To get all its files: {' && '.join(map(str, commands))}"
         yield f"To run it again in the same directory: {CommandLine('run', '--rerun', run.name)}"
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
@@ -14,7 +14,7 @@ from elasticluster.cluster._history.recorder import Recorder
 from elasticluster.cluster._installation import hooks
 from elasticluster.cluster._jobs.remote import Remote
 from elasticluster.cluster._jobs.replies import Changes
-from elasticluster.cluster._jobs.runs import read_kept_runs, read_runs, store_run
+from elasticluster.cluster._jobs.runs import lock_run, read_kept_runs, read_runs, store_run
 from elasticluster.cluster._run.transfer import fetch_results
 from elasticluster.engine.events import Notice, Warned
 from elasticluster.engine.interfaces.systems import HOME
@@ -49,13 +49,16 @@ class RunState:
         """Lock the cluster, which other commands may change at any time between a run's steps."""
         return self.handle.lock(Wait.ANYONE, IfChanged.RELOAD)
 
-    def upgrade_autoscaler(self) -> None:
-        """Restart a background autoscaler of an earlier release, which blocks every change to the record."""
-        try:
-            self.handle.store.check_upgrade(self.handle.record)
-        except ClusterLocked:
-            with self.lock():
-                hooks.upgrade(self.handle)
+    @contextlib.contextmanager
+    def attach(self) -> Iterator[None]:
+        """Become the run's only client."""
+        with lock_run(self.handle, self.record.name):
+            try:
+                self.handle.store.check_upgrade(self.handle.record)
+            except ClusterLocked:  # by an earlier release's background autoscaler
+                with self.lock():
+                    hooks.upgrade(self.handle)
+            yield
 
     def read_runs(self) -> list[RunRecord]:
         return read_runs(self.handle.repository.store, self.handle.record)
