@@ -439,6 +439,26 @@ def test_namesake_in_another_class_gets_no_account_by_a_reused_address(assign, c
     assert returned["wli"] == before["wli"]
 
 
+@pytest.mark.parametrize("columns", ["Name,Email,Student ID", "Name,Email,Student ID,Username"])
+def test_student_with_a_new_id_keeps_their_account_if_most_of_the_roster_returns_or_by_the_old_id(
+    assign, columns
+):
+    def list_rows(number, *others):
+        row = ["Wei Li", "wli@a.example", number, "wli"][: columns.count(",") + 1]
+        return [columns, ",".join(row), *(name + "," * columns.count(",") for name in others)]
+
+    uid = assign(list_rows("20260002", "Ada Lovelace"))["wli"]
+    assign(["Name", "Alan Turing"], cluster="second")
+    rows = list_rows("20270003", "Ada Lovelace", "Alan Turing", "Kurt Goedel")
+    assert assign(rows, cluster="third")["wli"] == uid
+
+    assign(["Name", "Emmy Noether"], cluster="fourth")
+    assert uid not in assign(list_rows("20280004", "Emmy Noether"), cluster="fourth").values()
+    assert "restore the old row and run `setup`. Then change one detail at a time" in assign.output
+    for number in ("20270003", "20280004"):
+        assert assign(list_rows(number, "Emmy Noether"), cluster="fourth")["wli"] == uid
+
+
 def test_shared_numbers_do_not_make_a_class_the_same_for_a_namesake(assign):
     before = assign(["Wei Li", "team1", "team2"])
     assert before["wei-li"] not in assign(["Wei Li", "team1", "team2"], cluster="second").values()

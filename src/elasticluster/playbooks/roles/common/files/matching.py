@@ -206,8 +206,22 @@ class Matcher:
             name
             for name, entry in found
             if has_same_key(person, entry)
-            or not (is_in_other_class(person, entry) or self._is_namesake(person, name))
+            or not (
+                is_in_other_class(person, entry)
+                or self._is_namesake(person, name)
+                or self._has_earlier_id(person, name)
+            )
         ]
+
+    def _has_earlier_id(self, person: Entry, name: str) -> bool:
+        """Return whether a person's ID is not this account's, but fits their row in another class."""
+        if "id" not in self._compare(person, name)[1]:
+            return False
+        others = (
+            other for other, entry in self._entries.items() if entry.get("class") != person.get("class")
+        )
+        rows = (self._compare(person, other) for other in others)
+        return any(same >= {"id", "name"} and not different for same, different in rows)
 
     def _list_continued_classes(self, roster: list[Entry]) -> set[str | None]:
         """Return the classes that had more than half of the roster's names. Every class has a ``team1``."""
