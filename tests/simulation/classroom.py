@@ -26,9 +26,10 @@ MAILBOXES = ["ada", "kim", "wei"]  # few, so that students and colleagues want t
 
 @dataclass(eq=False)
 class Person:
-    """A student or colleague. `details` are the cells of a student's row."""
+    """A student or colleague. `details` are the cells of a student's row. A colleague has only a `name`."""
 
     details: dict
+    name: str = ""
 
 
 class Classroom:
@@ -120,6 +121,10 @@ class Classroom:
         if column == "Name":
             name = student.details["Name"]
             student.details["Name"] = name[:-1] if name.endswith("e") else f"{name}e"
+        elif column == "ID":  # with another ID, someone who enters a class cannot be told from a namesake
+            self._set_up()
+            student.details[column] = self._invent(column)
+            self._set_up()
         else:
             student.details[column] = self._invent(column)
 
@@ -136,7 +141,7 @@ class Classroom:
         name = f"{self._random.choice(MAILBOXES)}{self._random.choice(['', '2', '3'])}"
         if self._is_set_up and name not in self._node.users:
             self._node.add_user(name, self._node.choose_uid(self._random.choice(["adduser", "useradd"])))
-            self._log_in(name, Person({}))
+            self._log_in(name, Person({}, name))
 
     def _replace_frontend(self):
         node = self._node
@@ -201,7 +206,7 @@ class Classroom:
         people = {self._node.users[name].pw_uid: person for name, person in self._people.items()}
         for uid, author in authors.items():
             owner = people.get(users.translate(uid))
-            is_colleague = uid < owners.FIRST_GUEST_UID and users.translate(uid) < owners.FIRST_GUEST_UID
+            is_colleague = author.name and owner and owner.name == author.name
             assert owner in (author, None) or is_colleague, f"a restore gives files to another person: {uid}"
             if author in (*self._students, *self._seats):
                 assert owner is author, f"a restore withholds someone's files: {uid}"
