@@ -19,13 +19,17 @@ CONDOR = """echo queue | condor_submit - executable=job.sh 'requirements=regexp(
 
 
 class System(NamedTuple):
-    """A scheduler's commands. `hurry` skips its delay before a restart."""
+    """A scheduler's commands. `hurry` skips its delay before a restart.
+
+    `started` prints when the running job began, if the scheduler also records starts on a dead node.
+    """
 
     group: str
     submit: str
     submit_held: str
     count: str
     hurry: str = "true"
+    started: str = "true"
 
 
 SYSTEMS = {
@@ -44,6 +48,7 @@ SYSTEMS = {
         f"{CONDOR} output=log",
         f"{CONDOR} output=other hold=true",
         "condor_q -af ClusterId | wc -l",
+        started="condor_q -run -af JobCurrentStartDate",
     ),
     "openpbs": System(  # its own log stays on the worker until the job ends
         "pbspro",
@@ -83,6 +88,17 @@ def wait_for_attempts(cluster, system, count):
     wait_for(lambda: cluster.ssh(f"{system.hurry}; cat log || true").split() == ["attempt"] * count, 300)
 
 
+def wait_until_watched(cluster, system, previous):
+    """Return when the running job began, once the service that counts its losses has seen this attempt."""
+
+    def read_start():
+        running = json.loads(cluster.ssh("cat /var/lib/elasticluster-holds/*.json"))["running"]
+        started = running[0][1] if running else 0
+        return started > previous and cluster.ssh(system.started).strip() in ("", str(started)) and started
+
+    return wait_for(read_start, 120)
+
+
 def test_interrupted_job_is_held_and_keeps_its_log_when_it_is_released(cluster, system):
     cluster.ssh(f"{system.submit} && {system.submit_held}")
     wait_for_attempts(cluster, system, 1)
@@ -96,9 +112,10 @@ def test_interrupted_job_is_held_and_keeps_its_log_when_it_is_released(cluster, 
 
 
 def test_job_restarts_until_it_has_lost_three_workers(cluster, system, engine):
+    started = 0
     for attempts in (2, 3, 4):
         wait_for_attempts(cluster, system, attempts)
-        wait_for(lambda: '"running": [[' in cluster.ssh("cat /var/lib/elasticluster-holds/*.json"), 60)
+        started = wait_until_watched(cluster, system, started)
         container(engine, cluster, "compute001").remove(force=True)
         cluster.ok("start", "slurm", timeout=1200)
     wait_for(lambda: list_causes(cluster) == ["lost_workers"], 60)

@@ -69,6 +69,7 @@ class Scheduler(NamedTuple):
         settle: completes the holds of the jobs that have been requeued.
         identify_process: for a controller that forgets changes to holds when it restarts, returns a string
             that changes with each restart.
+        forgets_failures: whether `find_lost` knows of a failure only while the node is down.
     """
 
     name: str
@@ -81,6 +82,7 @@ class Scheduler(NamedTuple):
     find_lost: Callable[[Sequence[Job]], Collection[str]]
     settle: Callable[[], object] | None = None
     identify_process: Callable[[], str] = str
+    forgets_failures: bool = False
 
     @property
     def service(self) -> str:
@@ -96,6 +98,7 @@ class Ledger:
         released: the IDs of the jobs that have been released, and have not started since.
         running: the jobs that were running at the last query, by ID.
         excused: the IDs among those whose requeuing will not count as a loss.
+        stranded: the IDs among those that have been seen with a node that was down.
         losses: how often each job has lost a worker.
     """
 
@@ -110,6 +113,7 @@ class Ledger:
         self._process: str = saved.get("process", "")
         self.running = {fields[0]: Job(*fields) for fields in saved.get("running", ())}
         self.excused = set(saved.get("excused", ()))
+        self.stranded = set(saved.get("stranded", ()))
         self.losses: dict[str, int] = saved.get("losses", {})
 
     def save(self) -> None:
@@ -120,6 +124,7 @@ class Ledger:
             "process": self._process,
             "running": sorted(self.running.values()),
             "excused": sorted(self.excused & self.running.keys()),
+            "stranded": sorted(self.stranded & self.running.keys()),
             "losses": self.losses,
         }
         if (text := json.dumps(fields)) != self._saved:
@@ -159,6 +164,7 @@ class Ledger:
         if survivors := self._find_survivors(jobs):
             self.release(survivors)
             self.excused -= survivors
+            self.stranded -= survivors
         self._place_holds()
 
     def list_held(self) -> list[dict[str, str]]:
@@ -192,11 +198,14 @@ class Ledger:
             self.excused.update(self._scheduler.find_reclaimed(earlier))
         requeued = [job for job in earlier if job.started != jobs[job.id].started]
         suspects = [job for job in requeued if job.id not in self.excused]
-        for key in self._scheduler.find_lost(suspects) if suspects else ():
+        asked = earlier if self._scheduler.forgets_failures else suspects
+        self.stranded.update(self._scheduler.find_lost(asked) if asked else ())
+        for key in self.stranded.intersection(job.id for job in suspects):
             self.losses[key] = self.losses.get(key, 0) + 1
             if self.losses[key] >= MAX_LOSSES and not jobs[key].hold:
                 self.holds[key] = LOST_WORKERS
-        self.excused.difference_update(job.id for job in requeued)
+        for ids in (self.excused, self.stranded):
+            ids.difference_update(job.id for job in requeued)
         self.running = {job.id: job for job in jobs.values() if job.started}
 
     def _find_survivors(self, jobs: dict[str, Job]) -> set[str]:

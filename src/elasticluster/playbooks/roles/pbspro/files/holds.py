@@ -90,6 +90,7 @@ SCHEDULER = Scheduler(
     find_alive,
     find_reclaimed,
     find_lost,
+    forgets_failures=True,
 )
 
 if __name__ == "__main__":
