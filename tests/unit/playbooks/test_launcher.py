@@ -9,8 +9,11 @@ from pathlib import Path
 import pytest
 
 from elasticluster._node.run import launcher
-from elasticluster._node.run.script import install_script
+from elasticluster._node.run.arrays import submit_jobs
+from elasticluster._node.run.links import is_bookkeeping
+from elasticluster._node.run.script import Settings, install_script
 from elasticluster._node.run.submit import prepare_log, present_as_script
+from elasticluster._node.run.task_list import plan_attempt
 from elasticluster.playbooks.nodelib import poll
 
 COUNT_SIGNALS = """#!/usr/bin/python3
@@ -30,10 +33,10 @@ def root(tmp_path, monkeypatch):
     return tmp_path
 
 
-def install(script, path="work/job.sh", directives=("#SBATCH",)):
+def install(script, path="work/job.sh", directives=("#SBATCH",), job=None):
     """Return the wrapper."""
     root, source = Path.cwd().parent, Path(launcher.__file__).read_text()
-    command = install_script(root, {"directives": directives}, path, script, source)
+    command = install_script(root, {"directives": directives}, path, script, source, job)
     (root / "command").write_text(json.dumps(command))
     return next((root / "wrapper").iterdir())
 
@@ -131,6 +134,28 @@ def test_path_given_to_the_scheduler_points_to_the_user_script_once_the_job_star
         assert (Path(path).name, Path(path).resolve()) == ("1 a.sh", wrapper)
         assert start(wrapper, env={"SUBMITTED": path}).wait() == 0
     assert Path(path).resolve() == Path("jobs/1 a.sh").resolve()
+
+
+def test_task_that_starts_while_a_later_array_is_submitted_changes_no_path_but_its_own(root):
+    install('echo "$@" >>lines', job=Settings(has_lines=True))
+    plan_attempt(root, {"1": "a", "2": "b", "3": "c"}, repeat_all=False)
+    script, submitted = root / "work/job.sh", []
+
+    def submit_one_task(wrapper, _options):
+        with present_as_script(str(wrapper)) as path:
+            if submitted:
+                assert start(submitted[-1][0], env={"ELASTICLUSTER_TASK": "1"}).wait() == 0
+            assert [earlier.resolve() for _, earlier in submitted] == [script] * len(submitted)
+            assert Path(path).resolve() == wrapper
+            submitted.append((wrapper, Path(path)))
+            if len(submitted) == 3:
+                assert start(wrapper, env={"ELASTICLUSTER_TASK": "1"}).wait() == 0
+                assert Path(path).resolve() == script
+        return {"tasks": [1]}
+
+    list(submit_jobs(root, submit_one_task))
+    assert Path("lines").read_text() == "a\nb\nc\n"
+    assert [path.name for path in root.glob("source*") if not is_bookkeeping(path.name)] == []
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
-from elasticluster._node.run.script import OFFSET
+from elasticluster._node.run.submit import OFFSET
 from elasticluster._node.run.tally import TASK_LIST, load
 from elasticluster._node.run.task_list import list_done, save_list
 

@@ -315,9 +315,16 @@ def get_exit_code(status: int) -> int:
     return 128 + os.WTERMSIG(status) if os.WIFSIGNALED(status) else os.WEXITSTATUS(status)
 
 
+def finish_submission() -> None:
+    """Do the last step of `submit.present_as_script` for this job, which may start before that ends."""
+    offset = int(os.environ.get("ELASTICLUSTER_OFFSET") or 0)
+    suffix = f".{offset}" if offset else ""
+    with contextlib.suppress(FileNotFoundError):
+        (ROOT / f"source.next{suffix}").replace(ROOT / f"source{suffix}")
+
+
 def main() -> NoReturn:
-    with contextlib.suppress(FileNotFoundError):  # the job may start before `submit.present_as_script` ends
-        (ROOT / "source.next").replace(ROOT / "source")
+    finish_submission()
     if not is_first_job():
         execute_script(None)
     Path("/proc/self/comm").write_text("elasticluster")  # out of reach of a script's `killall python3`

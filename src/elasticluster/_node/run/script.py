@@ -16,13 +16,12 @@ from typing import Any, NamedTuple
 
 from elasticluster._node.run.job_options import add_directives, find_first_command
 from elasticluster._node.run.site_variables import list_needed
-from elasticluster._node.run.submit import MARKER
+from elasticluster._node.run.submit import MARKER, OFFSET
 from elasticluster._node.run.tally import TASK_LIST, list_names, list_tasks, load, read_statuses
 from elasticluster._node.run.task_list import TASK_LOGS
 from elasticluster.playbooks.nodelib import replace_file, run
 
 OUTPUT_LIMIT = 8 << 20  # bytes per reply
-OFFSET = "ELASTICLUSTER_OFFSET"  # in a wrapper: how many tasks of the list the earlier arrays have
 OPTIONS = {
     "cpus": "--cpus",
     "memory_mb": "--memory",

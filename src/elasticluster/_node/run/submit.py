@@ -14,6 +14,7 @@ from pathlib import Path
 from elasticluster.playbooks.nodelib import run
 
 MARKER = "ELASTICLUSTER_RUN"  # the variable that a script passes on to its jobs: its working directory
+OFFSET = "ELASTICLUSTER_OFFSET"  # in a wrapper: how many tasks of the list the earlier arrays have
 SHARED = Path("/home")
 CONFIG_SET = "elasticluster config set TEMPLATE"  # the client puts in the template's name
 
@@ -37,7 +38,8 @@ def present_as_script(wrapper: str) -> Iterator[str]:
     """Yield a path that leads to the wrapper now, and to the user's script from then on.
 
     A scheduler that copies the file at submission then names the job after the script, and the path that it
-    reports leads to the uploaded files.
+    reports leads to the uploaded files. The launcher changes the path as well, in case its job starts at
+    once. Each array of a sweep has its own path, because earlier arrays run while the next is submitted.
     """
     root = Path(wrapper).parent.parent
     if not (root / "launch.json").exists():  # installed by an earlier release
@@ -46,14 +48,17 @@ def present_as_script(wrapper: str) -> Iterator[str]:
     directory, _, script = json.loads((root / "launch.json").read_text())["script"].partition("/")
     staged = root / "staged" / script
     staged.parent.mkdir(parents=True, exist_ok=True)
-    for link, target in ((staged, wrapper), (root / "source", "staged"), (root / "source.next", directory)):
+    offset = re.search(rf"(?m)^export {OFFSET}=([1-9]\d*)$", read_script(wrapper))
+    suffix = f".{offset[1]}" if offset else ""
+    source, final = root / f"source{suffix}", root / f"source.next{suffix}"
+    for link, target in ((staged, wrapper), (source, "staged"), (final, directory)):
         link.unlink(missing_ok=True)
         link.symlink_to(target)
     try:
-        yield str(root / "source" / script)
+        yield str(source / script)
     finally:
         with contextlib.suppress(FileNotFoundError):  # the job has started, and its launcher was faster
-            (root / "source.next").replace(root / "source")
+            final.replace(source)
 
 
 def prepare_log(path: str, start: str = "", *, created_by_scheduler: bool = False) -> None:
