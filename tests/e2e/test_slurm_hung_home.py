@@ -38,13 +38,14 @@ MOUNT = """set -e
 runuser debian -c 'mkdir ~/elasticluster-runs'
 mkdir /srv/home && mount --bind /home /srv/home && mount --make-private /srv/home
 mount -t tmpfs empty /home
-systemd-run --unit=fuse-home bindfs -f /srv/home /home
-until findmnt -t fuse,fuse.bindfs /home; do sleep 0.1; done
+systemd-run --unit=fuse-home bindfs -f -o nonempty /srv/home /home  # a service may have written there
+until findmnt -t fuse,fuse.bindfs /home; do systemctl is-active -q fuse-home; sleep 0.1; done
 systemd-run --unit=fuse-runs bindfs -f /srv/home/debian/elasticluster-runs /home/debian/elasticluster-runs
-until mountpoint /home/debian/elasticluster-runs; do sleep 0.1; done
+until mountpoint /home/debian/elasticluster-runs; do systemctl is-active -q fuse-runs; sleep 0.1; done
 """
 JOB = "#!/bin/sh\necho once >>~/count\nuntil [ -e ~/finish ]; do sleep 1; done\necho data >result\nexit 7\n"
-COUNT_AGENTS = "pgrep --count --full --older 20 --euid debian '^python3 -I -c'"  # other queries are brief
+# An agent forks for each request, so this counts sessions. Other queries end.
+COUNT_AGENTS = "pgrep --full --older 20 --euid debian '^python3 -I -c' | xargs -r ps -o sid= | uniq | wc -l"
 
 
 def test_run_reports_a_hung_home_keeps_scaling_and_continues(engine, user, tmp_path):
@@ -78,7 +79,7 @@ def test_run_reports_a_hung_home_keeps_scaling_and_continues(engine, user, tmp_p
         user.ssh("sbatch --exclusive --output=/dev/null --wrap 'touch second'", "test")
         on_frontend("until [ -e /srv/home/debian/second ]; do sleep 1; done")
         wait_for_message("Added compute002")
-        assert on_frontend(COUNT_AGENTS) == "1\n"
+        wait_for(lambda: on_frontend(COUNT_AGENTS) == "1\n", 120)
         on_frontend("systemctl kill --signal=CONT fuse-runs")
         wait_for_message("is responding again")
 
@@ -86,7 +87,7 @@ def test_run_reports_a_hung_home_keeps_scaling_and_continues(engine, user, tmp_p
         on_frontend("systemctl kill --signal=STOP fuse-home")
         wait_for_message("has not responded", 2)
         wait_for_message("Could not query the scheduler")
-        assert int(on_frontend(f"{COUNT_AGENTS} || true")) <= 1
+        wait_for(lambda: int(on_frontend(COUNT_AGENTS)) <= 1, 120)
         assert len(list_containers()) == 3
         on_frontend("touch /srv/home/debian/finish; systemctl kill --signal=CONT fuse-home")
 
