@@ -23,6 +23,7 @@ from tests.support.processes import read_state
 from elasticluster._node.limits.monitor import ACTIVE_FLAG
 from elasticluster._util.pool import run_all
 from elasticluster._util.remote import RemoteCommand
+from elasticluster.cluster._jobs import sessions as agent_sessions
 from elasticluster.model import Layer
 from elasticluster.playbooks.nodelib import poll
 from elasticluster.ssh import master, multiplexing, pool
@@ -209,6 +210,24 @@ def test_commands_share_one_login_until_the_runner_is_closed(runner, server, tar
     assert server.logins - before == 1 + bool(target.via)
     runner.close()
     assert find_sshd(runner, target) != first
+
+
+def test_expired_session_of_a_run_is_replaced_without_a_new_login(runner, server, target, monkeypatch):
+    monkeypatch.setattr(agent_sessions, "_LIFETIME", 0)
+    idle, before = agent_sessions.Sessions(), server.logins
+
+    def use():
+        with idle.lease("", lambda: runner.open(target, HANG, silence=60, limit=100)) as lease:
+            assert (lease.is_new, lease.session.stdout.readline()) == (True, b"started\n")
+            lease.is_reusable = True
+
+    for _ in range(3):
+        use()
+    assert server.logins - before == 1
+    multiplexing.terminate(get_socket(runner, target))
+    use()
+    idle.close()
+    assert server.logins - before == 2
 
 
 @pytest.mark.parametrize(("sessions", "count"), [(10, 32), pytest.param(1, 12, marks=pytest.mark.full)])

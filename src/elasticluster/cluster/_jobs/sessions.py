@@ -10,6 +10,7 @@ from collections.abc import Callable, Hashable, Iterator
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import dataclass
 
+from elasticluster.ssh.errors import ConnectionLostError
 from elasticluster.ssh.runner import Session
 
 _LIFETIME = 3  # seconds in which a session takes further requests; the agent waits longer than this
@@ -25,6 +26,12 @@ class Lease:
     is_new: bool = True
     is_reusable: bool = False
 
+    def finish(self) -> None:
+        """Let the idle agent exit. A connection with an abandoned command is not used again."""
+        with self.stack, contextlib.suppress(BrokenPipeError, ConnectionLostError):
+            self.session.stdin.close()
+            self.session.wait()
+
 
 class Sessions:
     """The idle sessions of one client."""
@@ -39,7 +46,7 @@ class Sessions:
         key = os.getpid(), kind
         lease = self._idle.pop(key, None)
         if lease and time.monotonic() >= lease.expires:
-            lease.stack.close()
+            lease.finish()
             lease = None
         if not lease:
             stack = ExitStack()
