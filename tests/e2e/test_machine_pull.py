@@ -50,6 +50,7 @@ def test_setup_in_push_mode_changes_nothing_after_setup_in_pull_mode(
         assert user.ok("start", "slurm", timeout=3600).endswith("Your cluster `slurm` is ready!\n")
         report = "if [ -d /run/elasticluster-pull ]; then stat -fc %T .; fi"
         assert user.ssh(f"srun --nodes=2 sh -c '{report}'").split() == ["nfs"]
+        assert "tmpfs" not in user.ssh("srun --nodes=2 stat -fc %T /tmp")
 
         user.configure(CONFIGURATION.format(mode="push", **values))
         user.ok("setup", "slurm", timeout=1800)

@@ -42,8 +42,9 @@ RUN_DIR = Path("/run/elasticluster-pull")  # in memory, and independent of /home
 NEEDED_MODULES = ("_ctypes", "_ssl", "curses", "multiprocessing")  # minimal Python packages omit some
 DOWNLOAD_TIMEOUT = 15  # seconds without progress
 OUTPUT_LIMIT = 100_000  # trailing bytes of Ansible's output
-LAUNCHER = (
-    "import gc, sys; gc.set_threshold(20_000); del sys.argv[0]; sys.path.insert(0, sys.argv.pop(1)); "
+LAUNCHER = (  # Ansible keeps a temporary file open, which must not stop setup from moving /tmp to the disk
+    "import gc, sys, tempfile; gc.set_threshold(20_000); del sys.argv[0]; "
+    "tempfile.tempdir = sys.argv.pop(1); sys.path.insert(0, tempfile.tempdir); "
     "from ansible.cli.playbook import main; main()"
 )
 

@@ -10,6 +10,7 @@ import pytest
 from tests.simulation.hosts import start_simulated
 from tests.support.playbooks.local_play import step
 
+from elasticluster._node.pull import LAUNCHER
 from elasticluster.engine.events import TaskDone, ignore
 from elasticluster.model import NodeState
 from elasticluster.setup.installed import ansible_playbook
@@ -71,6 +72,24 @@ def test_uid_mismatch_is_detected_in_pull_mode(tmp_path, settings, job):
         ],
     )
     assert "UID 1003 here but 1000 on frontend001" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.requires("linux")
+def test_ansible_on_a_worker_holds_no_file_in_the_temporary_directory(tmp_path):
+    (own := tmp_path / "own").mkdir()
+    (busy := tmp_path / "busy").mkdir()
+    task = {"debug": {"msg": "{{ lookup('pipe', 'readlink /proc/$PPID/fd/*; true') }}"}}
+    (own / "play.json").write_text(
+        json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": [task]}])
+    )
+    opened = subprocess.check_output(
+        [sys.executable, "-c", LAUNCHER, "ansible-playbook", own, own / "play.json"],
+        env=os.environ | {"ANSIBLE_HOME": str(own), "LC_ALL": "C.UTF-8", "TMPDIR": str(busy)},
+        stdin=subprocess.DEVNULL,
+        stderr=subprocess.STDOUT,
+        text=True,
+    )
+    assert (f"{own}/" in opened, f"{busy}/" in opened) == (True, False), opened
 
 
 @pytest.mark.full
