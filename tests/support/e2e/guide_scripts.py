@@ -134,7 +134,7 @@ SCRIPTS = {
     "processor-type": Script(
         "--time=00:10:00; --mem-per-cpu=200M; --nodes=1; --ntasks-per-node=8; --constraint=hsw",
         "module load openmpi/4.1.6\nsrun ~/ranks",
-        "config set lab compute_var_slurm_features+=NAME",
+        "config set lab compute.slurm_features+=NAME",
         rejected=True,
     ),
     # University of Sheffield
@@ -150,13 +150,13 @@ SCRIPTS = {
     "partition-and-qos": Script(
         f"{_ONE}; --time=00:10:00; --partition=atesting; --qos=testing; --output=sample-%j.out",
         f"module purge\nmodule load intel\n{_GREETING}",
-        "config set lab 'global_var_slurm_partitions+=atesting: {}'",
+        "config set lab 'slurm_partitions+=atesting: {}'",
         rejected=True,
     ),
     "array-in-a-partition": Script(
         f"{_ONE}; --partition=atesting; --qos=testing; --array=1-3; --output=part-%A-%a.out",
         f"module purge\n{_GREETING}",
-        "config set lab 'global_var_slurm_partitions+=atesting: {}'",
+        "config set lab 'slurm_partitions+=atesting: {}'",
         rejected=True,
     ),
 }
