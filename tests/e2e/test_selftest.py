@@ -121,7 +121,8 @@ def test_selftest_names_the_call_that_failed_to_create_the_image(program, tmp_pa
 def test_instances_of_a_selftest_that_is_killed_during_setup_power_off(program, tmp_path):
     with run_cloud("ec2", tmp_path) as cluster:
         command = [program, "selftest", "--yes", *log_in(cluster), "--set=lifetime=330s"]
-        with subprocess.Popen(command, env=cluster.environment, stderr=subprocess.PIPE, text=True) as test:
+        environment = {**cluster.environment, "TMPDIR": str(tmp_path)}  # a killed command leaves files there
+        with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as test:
             assert any("Configuring" in line for line in test.stderr)
             assert len(cluster.cloud.instances()) == 2  # the frontend and the builder
             assert json.loads(cluster.ok("gc", "--dry-run", "--json")) == []
