@@ -1,9 +1,9 @@
 """A runner whose commands are local processes. Its limits, streams and errors are the real ones."""
 
 import contextlib
-import os
 import select
 import shlex
+import socket
 import subprocess
 import sys
 import threading
@@ -43,17 +43,20 @@ class _Channel:
     def __init__(self, argv):
         self.output, self.errors = bytearray(), bytearray()
         self.ended, self.status = False, None
-        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-        self._process = process = subprocess.Popen(argv, bufsize=0, **pipes)
+        # Unlike a pipe, a socket can be ended while another thread is about to write to it.
+        self._input, stdin = socket.socketpair()
+        pipes = dict.fromkeys(("stdout", "stderr"), subprocess.PIPE)
+        with stdin:
+            self._process = process = subprocess.Popen(argv, bufsize=0, stdin=stdin, **pipes)
         self._buffers = {process.stdout: self.output, process.stderr: self.errors}
         self._lock = threading.Lock()
-        os.set_blocking(process.stdin.fileno(), False)
+        self._input.settimeout(0)
 
     def exchange(self, seconds, data=b"", *, read=True):
         with self._lock:
             if self.ended:
                 return 0
-            sinks = [self._process.stdin] if data else []
+            sinks = [self._input] if data else []
             sources = [pipe for pipe in self._buffers if read or pipe is self._process.stderr]
             readable, writable, _ = select.select(sources, sinks, [], min(seconds or 0.1, 0.1))
             for pipe in readable:
@@ -64,16 +67,17 @@ class _Channel:
             if not self._buffers:
                 status = self._process.wait()
                 self.ended, self.status = True, status if status >= 0 else None
-            return (writable and self._process.stdin.write(data[: 2**16])) or 0
+            return self._input.send(data[: 2**16]) if writable else 0
 
     def close_input(self):
-        self._process.stdin.close()
+        with contextlib.suppress(OSError):
+            self._input.shutdown(socket.SHUT_WR)
 
     def close(self):
         """As over SSH, the command keeps running until it notices that its streams are closed."""
         self.ended = True
         with self._lock:
-            for pipe in (self._process.stdin, self._process.stdout, self._process.stderr):
+            for pipe in (self._input, self._process.stdout, self._process.stderr):
                 pipe.close()
         try:
             self._process.wait(1)
