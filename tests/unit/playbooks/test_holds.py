@@ -157,11 +157,23 @@ def test_spot_notices_and_requeuing_on_a_working_node_are_not_losses(cause):
 def test_loss_counts_although_the_node_is_back_and_its_failure_forgotten_when_the_job_is_requeued():
     queue = Queue("1")
     queue.scheduler = queue.scheduler._replace(forgets_failures=True)
+    queue.alive.clear()
     for has_failed in (True, False, True, False, True):
         assert not queue.held
         queue.has_failed = has_failed
         queue.restart("1", has_failed=False)
     assert queue.held == {"1": "lost_workers"}
+
+
+def test_job_that_survives_while_its_node_is_listed_as_down_has_lost_nothing():
+    queue = Queue("1[]")
+    queue.scheduler = queue.scheduler._replace(forgets_failures=True)
+    for _ in range(5):
+        queue.has_failed = True
+        queue.update()
+        queue.has_failed = False
+        queue.restart("1[]", has_failed=False)  # so it seems when an array's oldest task ends
+    assert not queue.held
 
 
 def test_pauses_are_not_losses(release):

@@ -98,7 +98,7 @@ class Ledger:
         released: the IDs of the jobs that have been released, and have not started since.
         running: the jobs that were running at the last query, by ID.
         excused: the IDs among those whose requeuing will not count as a loss.
-        stranded: the IDs among those that have been seen with a node that was down.
+        stranded: the IDs among those whose node was seen to be down, and has not confirmed them since.
         losses: how often each job has lost a worker.
     """
 
@@ -207,6 +207,8 @@ class Ledger:
         for ids in (self.excused, self.stranded):
             ids.difference_update(job.id for job in requeued)
         self.running = {job.id: job for job in jobs.values() if job.started}
+        if doubtful := [job for job in self.running.values() if job.id in self.stranded]:
+            self.stranded.difference_update(self._scheduler.find_alive(doubtful))
 
     def _find_survivors(self, jobs: dict[str, Job]) -> set[str]:
         held = [jobs[key] for key, cause in self.holds.items() if cause == INTERRUPTED and jobs[key].started]
