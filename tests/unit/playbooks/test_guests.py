@@ -459,6 +459,18 @@ def test_student_with_a_new_id_keeps_their_account_if_most_of_the_roster_returns
         assert assign(list_rows(number, "Emmy Noether"), cluster="fourth")["wli"] == uid
 
 
+@pytest.mark.parametrize("columns", ["Email,Student ID", "Username,Student ID"])
+def test_student_without_a_name_reclaims_their_account_by_the_old_id(assign, columns):
+    def list_rows(**numbers):
+        domain = "@a.example" if "Email" in columns else ""
+        return [columns, *(f"{user}{domain},{number}" for user, number in numbers.items())]
+
+    uid = assign(list_rows(wli=20260002, ada=20260003))["wli"]
+    others = {"emmy": 20270007, "kurt": 20270008}
+    assert uid not in assign(list_rows(wli=20280004, **others), cluster="second").values()
+    assert assign(list_rows(wli=20260002, **others), cluster="second")["wli"] == uid
+
+
 def test_shared_numbers_do_not_make_a_class_the_same_for_a_namesake(assign):
     before = assign(["Wei Li", "team1", "team2"])
     assert before["wei-li"] not in assign(["Wei Li", "team1", "team2"], cluster="second").values()
