@@ -221,7 +221,7 @@ class Matcher:
             other for other, entry in self._entries.items() if entry.get("class") != person.get("class")
         )
         rows = (self._compare(person, other) for other in others)
-        return any(same > {"id"} and not different for same, different in rows)
+        return any("id" in same and len(same) > 1 and not different for same, different in rows)
 
     def _list_continued_classes(self, roster: list[Entry]) -> set[str | None]:
         """Return the classes that had more than half of the roster's names. Every class has a ``team1``."""
