@@ -1,4 +1,4 @@
-"""Rehearsals on the virtual EC2 cloud. Their logs are in ``build/rehearsal``."""
+"""The README's example on the virtual EC2 cloud. Its logs are in ``build/rehearsal/readme``."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 from tests.clouds.ec2.virtual.image import debian_image
 from tests.rehearsal.readme import ReadmeRehearsal
-from tests.rehearsal.selftest import SelfTestRehearsal
 
 pytestmark = [
     pytest.mark.e2e,
@@ -21,8 +20,3 @@ def test_readme_example_works_on_a_new_account(engine: Any) -> None:
     """After a fix, finish the remaining steps, and then repeat all of them on the fixed code."""
     image = debian_image(engine.api)
     assert ReadmeRehearsal(image).perform() or ReadmeRehearsal(image).perform()
-
-
-def test_selftest_passes_on_a_new_account(engine: Any) -> None:
-    image = debian_image(engine.api)
-    assert SelfTestRehearsal(image).perform() or SelfTestRehearsal(image).perform()

@@ -51,7 +51,7 @@ _PACKAGING = _select_e2e("install", "lowest_versions")
 GROUPS = [
     ("unit", ["unit/*"]),
     ("smoke", _select_e2e("local_slurm")),
-    ("rehearsal", _select_e2e("rehearsal")),
+    ("rehearsal", _select_e2e("rehearsal*")),
     ("ubuntu", _select_e2e("*ubuntu", "managed_pull")),
     ("mac", ["*/test_mac_*.py"]),
     ("wheels", ["contract/test_wheels.py"]),
@@ -138,7 +138,7 @@ REQUIRES = {
     "qemu": _VIRTUAL_MACHINES,
     "postgres": _POSTGRES,
     "faketime": _select_e2e("clock_jumps"),
-    "dnsmasq": _select_e2e("rehearsal", "machine_ec2"),
+    "dnsmasq": _select_e2e("rehearsal*", "machine_ec2"),
     "iproute": _select_e2e("engine_restart"),
 }
 
