@@ -26,11 +26,15 @@ PASSED, FAILED, SKIPPED, NOT_RUN = OUTCOMES = ("passed", "failed", "skipped", "n
 
 
 def describe_conditions(group: str, requires: Collection[str], without: Collection[str]) -> list[str]:
-    """Return what besides the tree decides which of a group's tests run, and on what."""
+    """Return what besides the tree decides which of a group's tests run, and on what.
+
+    An input is identified by its file name, because its directory differs between hosts.
+    """
+    inputs = {name: os.environ[name].split(":") for name in INPUTS.get(group, ()) if name in os.environ}
     return [
         f"Python {platform.python_version()}",
         *(f"without {name}" for name in sorted(requires) if name in without or explain_missing(name)),
-        *(f"{name}={os.environ[name]}" for name in INPUTS.get(group, ()) if name in os.environ),
+        *(f"{name}={':'.join(Path(path).name for path in paths)}" for name, paths in inputs.items()),
     ]
 
 
@@ -106,6 +110,13 @@ class Attempt:
                     self.outcomes[test] = FAILED
         if running and self.exit_code:  # it crashed or timed out
             self.outcomes[running] = FAILED
+
+    def describe_events(self) -> Iterator[dict[str, str]]:
+        """Yield the fewest events from which `read_events` gets the same results."""
+        yield from ({"read": name} for name in sorted(self.read))
+        for test, outcome in self.outcomes.items():
+            reason = {"reason": self.reasons[test]} if outcome == SKIPPED else {}
+            yield {"test": test, "outcome": "finished" if outcome == PASSED else outcome, **reason}
 
     def applies_to(self, tree: Tree, conditions: list[str]) -> bool:
         then, now = self.tree.documents, tree.documents

@@ -32,7 +32,7 @@ from tests.harness.attempts import (
 )
 from tests.harness.full_summary import format_result, format_summary
 from tests.harness.levels import LEVELS, STATIC_CHECKS, get_lowest_level
-from tests.harness.tree import RESULT, Tree
+from tests.harness.tree import PROGRESS, RESULT, Tree
 
 STATE = Path("build/full")
 _PYTEST = (sys.executable, "-m", "pytest", "-p", "tests.harness.recorder", "--level=full")
@@ -99,6 +99,7 @@ class FullRun:
         if all(group.outcome in (PASSED, SKIPPED) for group in groups):
             Path(RESULT).parent.mkdir(parents=True, exist_ok=True)
             write_atomically(Path(RESULT), format_result(groups, self._tree))
+            Path(PROGRESS).unlink(missing_ok=True)
             print(f"No group has failed or is still to be run. The result is in {RESULT}.")
         outcomes = {group.outcome for group in groups if group.name in names or not names}
         return outcomes - {SKIPPED} == {PASSED}

@@ -9,7 +9,9 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-RESULT = "benchmarks/results/tests-full.json"  # it describes the tree, so it is not part of it
+# These describe the tree, so they are not part of it.
+RESULT = "benchmarks/results/tests-full.json"
+PROGRESS = "benchmarks/results/tests-full-progress.json"
 
 _DIRECTORIES = (".ci", ".github", "benchmarks", "docs", "examples", "scripts", "src", "tests")
 _FILES = ("*.md", "*.toml", ".ansible-lint", ".pre-commit-config.yaml", "LICENSE", "requirements*.txt")
@@ -39,7 +41,7 @@ class Tree:
     def read(cls, root: Path, only: Collection[str] | None = None) -> Tree:
         """Read a tree. A test passes `only` the documents it needs, since it depends on each one it opens."""
         paths = {path.relative_to(root).as_posix(): path for path in _list_files(root)}
-        paths.pop(RESULT, None)
+        paths = {name: path for name, path in paths.items() if name not in (RESULT, PROGRESS)}
         unread = {name for name in paths if only is not None and is_document(name) and name not in only}
         files = {name: _digest_file(path) for name, path in paths.items() if name not in unread}
         documents = {name: files.pop(name) for name in sorted(files) if is_document(name)}

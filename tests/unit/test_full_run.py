@@ -4,13 +4,14 @@ import fcntl
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 import pytest
-from tests.harness.tree import RESULT, Tree
+from tests.harness.tree import PROGRESS, RESULT, Tree
 from tests.support.paths import ROOT
 
 HEADER = """import os, pathlib, signal, time, pytest
@@ -65,6 +66,11 @@ class Checkout:
         self.output = done.stdout + done.stderr
         assert done.returncode == exit_code, self.output
         return re.findall(r"(?m)^Running (\w+);", done.stdout)
+
+    def transfer(self, action, exit_code=0):
+        self.command = ["python", "-m", "tests.harness.progress"]
+        self.run(action, exit_code=exit_code)
+        self.command = None
 
     @property
     def summary(self):
@@ -166,6 +172,39 @@ def test_summary_names_failed_skipped_and_flaky_tests(checkout):
 
 
 @pytest.mark.full
+def test_run_continues_on_another_host_with_its_failures_and_skipped_tests(checkout):
+    checkout.write({"build/first": "assert False"})
+    checkout.run("--without=registry", exit_code=1)
+    checkout.transfer("save")
+    checkout.transfer("load", exit_code=1)
+    shutil.rmtree(checkout.root / "build")
+    checkout.transfer("load")
+    assert checkout.run("--without=registry") == ["contract"]
+    assert checkout.result["contract"]["passed_only_on_rerun"] == [FIRST]
+    assert "needs registry" in checkout.result["unit"]["skipped"]["tests/unit/test_b.py::test_download"]
+    assert not (checkout.root / PROGRESS).exists()
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("is_saved_first", [True, False])
+@pytest.mark.parametrize(
+    ("path", "repeated"),
+    [("docs/read.md", "unit"), ("tests/contract/test_a.py", "contract"), ("src/product.py", "contract")],
+)
+def test_saved_results_do_not_count_after_a_change(checkout, path, repeated, is_saved_first):
+    checkout.run("--group=unit,contract")
+    if is_saved_first:
+        checkout.transfer("save")
+    checkout.write({path: f"{SUITE[path]}\n# new"})
+    if not is_saved_first:
+        checkout.run("--group=lint")
+        checkout.transfer("save")
+    shutil.rmtree(checkout.root / "build")
+    checkout.transfer("load")
+    assert checkout.run(f"--group={repeated}") == [repeated]
+
+
+@pytest.mark.full
 def test_group_does_not_pass_if_it_leaves_files_or_skips_every_test(checkout):
     leave = "pathlib.Path(os.environ['TMPDIR'], 'elasticluster-left').touch()"
     skip = "pytest.skip('no license')"
@@ -220,6 +259,7 @@ def test_script_resumes_unless_its_arguments_select_only_some_tests(checkout):
         ("docs/images/new.png", "documents"),
         ("benchmarks/results/history.json", "documents"),
         (RESULT, None),
+        (PROGRESS, None),
         ("nohup.out", None),
         ("src/__pycache__/product.pyc", None),
     ],
