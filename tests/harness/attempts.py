@@ -15,10 +15,11 @@ import os
 import platform
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from itertools import chain
 from pathlib import Path
 
-from tests.harness.levels import INPUTS, READ_EVERY_DOCUMENT, READ_EVERY_TEST
+from tests.harness.levels import INPUTS, READ_EVERY_DOCUMENT, READ_EVERY_TEST, RESUMED_BY_TEST
 from tests.harness.prerequisites import explain_missing
 from tests.harness.tree import Tree
 
@@ -43,6 +44,7 @@ class Attempt:
     """One run of some of a group's test files.
 
     Attributes:
+        files: their paths, except that node IDs stand for those in `RESUMED_BY_TEST`.
         exit_code: None if the attempt was interrupted.
         has_residue: whether it left processes or temporary files behind.
         outcomes: of the tests that ended, by node ID.
@@ -78,7 +80,7 @@ class Attempt:
 
     @property
     def failed_files(self) -> set[str]:
-        return {get_file(test) for test, outcome in self.outcomes.items() if outcome == FAILED}
+        return {get_part(test) for test, outcome in self.outcomes.items() if outcome == FAILED}
 
     @classmethod
     def begin(cls, parent: Path, tree: Tree, conditions: list[str], files: list[str]) -> Attempt:
@@ -118,6 +120,10 @@ class Attempt:
             reason = {"reason": self.reasons[test]} if outcome == SKIPPED else {}
             yield {"test": test, "outcome": "finished" if outcome == PASSED else outcome, **reason}
 
+    def list_unchanged_files(self, tree: Tree) -> list[str]:
+        paths = {file: file.partition("::")[0] for file in self.files}
+        return [file for file, path in paths.items() if self.tree.tests.get(path) == tree.tests.get(path)]
+
     def applies_to(self, tree: Tree, conditions: list[str]) -> bool:
         then, now = self.tree.documents, tree.documents
         read = {*then, *now} if self.group in READ_EVERY_DOCUMENT else self.read
@@ -131,9 +137,9 @@ class Attempt:
 class Group:
     """A group's results on the current tree.
 
-    A test file is the unit, because its tests may be consecutive steps. Its result is that of the last
-    attempt that ended or in which it failed. An interrupted attempt has had no check for leftovers, so it
-    passes nothing, and it does not hide an earlier failure.
+    A test file is the unit, because its tests may be consecutive steps; `get_part` makes the exceptions. Its
+    result is that of the last attempt that ended or in which it failed. An interrupted attempt has had no
+    check for leftovers, so it passes nothing, and it does not hide an earlier failure.
 
     Args:
         attempts: those that apply to the tree, oldest first.
@@ -146,7 +152,7 @@ class Group:
 
     def __init__(self, name: str, tests: Collection[str], attempts: Sequence[Attempt], tree: Tree) -> None:
         self.name, self._attempts, self._tree = name, attempts, tree
-        self._files = [*dict.fromkeys(map(get_file, tests))] or [name]  # the static checks have no tests
+        self._files = [*dict.fromkeys(map(get_part, tests))] or [name]  # the static checks have no tests
         self.sources = {
             file: attempt
             for file in self._files
@@ -155,7 +161,7 @@ class Group:
         }
         self.outcomes = dict.fromkeys(tests, NOT_RUN)
         for test in tests:
-            if source := self.sources.get(get_file(test)):
+            if source := self.sources.get(get_part(test)):
                 self.outcomes[test] = source.outcomes.get(test, NOT_RUN)
         self.faults = sorted({one.log for one in self.sources.values() if one.failed_outside_tests})
 
@@ -169,7 +175,7 @@ class Group:
         return SKIPPED if found == {SKIPPED} else PASSED
 
     def list_remaining_files(self) -> list[str]:
-        unfinished = {get_file(test) for test, found in self.outcomes.items() if found in (FAILED, NOT_RUN)}
+        unfinished = {get_part(test) for test, found in self.outcomes.items() if found in (FAILED, NOT_RUN)}
         passed = {file for file, one in self.sources.items() if not one.failed_outside_tests} - unfinished
         return [file for file in self._files if file not in passed]
 
@@ -178,7 +184,7 @@ class Group:
         flaky = {
             test: attempt.log
             for test, outcome in self.outcomes.items()
-            for attempt in self._list_attempts(get_file(test))
+            for attempt in self._list_attempts(get_part(test))
             if (attempt.outcomes.get(test), outcome) == (FAILED, PASSED)
         }
         for attempt in chain(*map(self._list_attempts, self._files)):
@@ -187,12 +193,13 @@ class Group:
         return flaky
 
     def _list_attempts(self, file: str) -> list[Attempt]:
-        digest = self._tree.tests.get(file)
-        return [one for one in self._attempts if file in one.files and one.tree.tests.get(file) == digest]
+        return [one for one in self._attempts if file in one.list_unchanged_files(self._tree)]
 
 
-def get_file(test: str) -> str:
-    return test.partition("::")[0]
+def get_part(test: str) -> str:
+    """Return the smallest part of the suite that includes a test and has a result of its own."""
+    file = test.partition("::")[0]
+    return test if any(fnmatchcase(file, pattern) for pattern in RESUMED_BY_TEST) else file
 
 
 def load_attempts(parent: Path) -> Iterator[Attempt]:

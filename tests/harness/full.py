@@ -26,7 +26,7 @@ from tests.harness.attempts import (
     Attempt,
     Group,
     describe_conditions,
-    get_file,
+    get_part,
     load_attempts,
     write_atomically,
 )
@@ -117,7 +117,7 @@ class FullRun:
         tests, remaining = self._plan[group.name], group.list_remaining_files()
         needs: dict[str, set[str]] = defaultdict(set)
         for test, names in tests.items():
-            needs[get_file(test)].update(names)
+            needs[get_part(test)].update(names)
         unproven = _find_unproven(group.name, tests) if tests else {*remaining}
         slow = [file for file in remaining if "docker" in needs[file]]
         quick = sorted({*remaining} - {*slow}, key=lambda file: (file not in unproven, file))
@@ -235,7 +235,7 @@ def _find_unproven(group: str, tests: Iterable[str]) -> set[str]:
     """Return the files with a test that has not passed on any tree."""
     ended = (attempt.outcomes.items() for attempt in load_attempts(STATE / group))
     proven = {test for test, outcome in chain(*ended) if outcome != FAILED}
-    return {get_file(test) for test in tests if test not in proven}
+    return {get_part(test) for test in tests if test not in proven}
 
 
 def main() -> int:

@@ -10,7 +10,7 @@ import time
 from collections import Counter
 from collections.abc import Sequence
 
-from tests.harness.attempts import FAILED, OUTCOMES, PASSED, SKIPPED, Group, get_file
+from tests.harness.attempts import FAILED, OUTCOMES, PASSED, SKIPPED, Group, get_part
 from tests.harness.levels import SLURM_VERSIONS
 from tests.harness.tree import Tree
 from tests.harness.versions import describe_slurm_versions
@@ -32,7 +32,7 @@ def format_summary(groups: Sequence[Group], tree: Tree) -> str:
         "Failed:": [
             *(f"{group.name} (log: {log})" for group in groups for log in group.faults),
             *(
-                f"{test} (log: {group.sources[get_file(test)].log})"
+                f"{test} (log: {group.sources[get_part(test)].log})"
                 for group in groups
                 for test in _select(group, FAILED)
             ),
@@ -78,7 +78,7 @@ def _select(group: Group, wanted: str) -> list[str]:
 
 
 def _explain_skips(group: Group) -> dict[str, str]:
-    return {test: group.sources[get_file(test)].reasons[test] for test in _select(group, SKIPPED)}
+    return {test: group.sources[get_part(test)].reasons[test] for test in _select(group, SKIPPED)}
 
 
 def _describe_commit() -> str:

@@ -102,6 +102,8 @@ STATIC_CHECKS = "lint"
 READ_EVERY_DOCUMENT = {STATIC_CHECKS, "docs", "packaging"}
 # These groups check or run the test files of other groups.
 READ_EVERY_TEST = {*READ_EVERY_DOCUMENT, "unit"}
+# These files take up to hours, and their tests are independent, so a full run treats each test like a file.
+RESUMED_BY_TEST = ("*/test_kill.py", "*/test_*_kill.py", "tests/e2e/test_*lifecycle.py")
 
 # The environment variables that enable a group's tests or replace their inputs.
 _APACHE = ("ELASTICLUSTER_TEST_HADOOP", "ELASTICLUSTER_TEST_SPARK")

@@ -27,7 +27,7 @@ def save() -> None:
         {
             "group": one.group,
             "conditions": one.conditions,
-            "files": [file for file in one.files if one.tree.tests.get(file) == tree.tests.get(file)],
+            "files": one.list_unchanged_files(tree),
             "exit_code": one.exit_code,
             "has_residue": one.has_residue,
             "events": [*one.describe_events()],

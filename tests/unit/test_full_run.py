@@ -147,6 +147,23 @@ def test_only_the_files_that_have_failed_or_changed_run_again(checkout):
 
 
 @pytest.mark.full
+def test_long_file_resumes_with_the_tests_that_have_not_passed(checkout):
+    def rerun(**options):
+        checkout.run("--group=released", **options)
+        last = max((checkout.root / "build/full/released").iterdir())
+        return {*re.findall(r"(?m)^tests/released/test_kill.py::test_at\[(.+?)]", (last / "log").read_text())}
+
+    text = (
+        f"{HEADER}@pytest.mark.parametrize('name', ['stop', 'add 1:compute'])\ndef test_at(name): act(name)"
+    )
+    checkout.write({"tests/released/test_kill.py": text, "build/add 1:compute": "assert False"})
+    assert rerun(exit_code=1) == {"stop", "add 1:compute"}
+    assert rerun() == {"add 1:compute"}
+    checkout.write({"tests/released/test_kill.py": f"{text}\n# new"})
+    assert rerun() == {"stop", "add 1:compute"}
+
+
+@pytest.mark.full
 def test_files_with_virtual_machines_go_first_but_one_at_a_time(checkout):
     boot = "import pytest\n@pytest.mark.requires('docker', 'qemu')\ndef test_boot(): pass"
     checkout.write({"tests/released/test_one.py": boot, "tests/released/test_two.py": boot})
