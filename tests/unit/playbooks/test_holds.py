@@ -176,6 +176,18 @@ def test_job_that_survives_while_its_node_is_listed_as_down_has_lost_nothing():
     assert not queue.held
 
 
+def test_survivor_of_an_interruption_has_lost_nothing_although_its_worker_answered_late():
+    queue, answers = Queue("1"), iter([[], ["1"]])
+    queue.scheduler = queue.scheduler._replace(forgets_failures=True, find_alive=lambda _: next(answers))
+    ledger.interrupt(queue.scheduler)
+    queue.has_failed = True
+    queue.update()
+    queue.has_failed = False
+    queue.change("1", started=2)
+    queue.update()
+    assert ledger.Ledger(queue.scheduler).losses == {}
+
+
 def test_pauses_are_not_losses(release):
     queue = Queue("1")
     for _ in range(5):

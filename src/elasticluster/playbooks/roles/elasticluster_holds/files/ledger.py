@@ -164,6 +164,7 @@ class Ledger:
         if survivors := self._find_survivors(jobs):
             self.release(survivors)
             self.excused -= survivors
+            self.stranded -= survivors
         self._place_holds()
 
     def list_held(self) -> list[dict[str, str]]:
