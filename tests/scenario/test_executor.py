@@ -1,5 +1,6 @@
 """An executor on a local Dask cluster. The functions are local ones, which are pickled by value."""
 
+import array
 import concurrent.futures
 import contextlib
 import functools
@@ -14,6 +15,7 @@ import threading
 import time
 from pathlib import Path
 
+import joblib
 import pytest
 from tests.support.e2e.custom_playbook import wait_for
 from tests.support.local_executor import list_processes, open_local_executor
@@ -241,6 +243,45 @@ def test_worker_that_cannot_start_fails_all_calls(create, behavior, message):
         future.result()
     with pytest.raises(ClusterError, match=message):
         pool.submit(int)
+
+
+def run_with_joblib(pool, function):
+    """joblib scatters the argument, because it is large."""
+    data = array.array("b", bytes(2000))
+    with joblib.parallel_config("dask", client=pool.client):
+        return joblib.Parallel(timeout=200)(joblib.delayed(function)(data) for _ in range(6))
+
+
+def test_joblib_repeats_calls_whose_data_was_on_a_lost_worker(create, tmp_path):
+    def die_once(data):
+        with contextlib.suppress(FileExistsError):
+            (tmp_path / "died").mkdir()
+            os._exit(1)
+        return len(data)
+
+    assert run_with_joblib(create(max_workers=1), die_once) == [2000] * 6
+
+
+def test_joblib_raises_a_calls_exception_with_its_traceback(pool):
+    with pytest.raises(ZeroDivisionError) as caught:
+        run_with_joblib(pool, lambda data: 1 / data[0])
+    assert "in <lambda>" in str(caught.value.__cause__)
+
+
+@pytest.mark.parametrize(("options", "message"), [((), "4 workers died"), (["--reject"], "no such queue")])
+def test_joblib_raises_the_reason_why_its_calls_cannot_finish(create, options, message):
+    with pytest.raises(ClusterError, match=message):
+        run_with_joblib(create(*options, max_workers=1), lambda _: os._exit(1))
+
+
+def test_scatter_waits_for_a_worker_that_does_not_respond(create, tmp_path, monkeypatch):
+    monkeypatch.setenv("DASK_DISTRIBUTED__COMM__TIMEOUTS__CONNECT", "1s")
+    pool = create(max_workers=1)
+    pool.client.wait_for_workers(1)
+    worker = list_processes(tmp_path)[2]
+    worker.suspend()
+    threading.Timer(3, worker.resume).start()
+    assert pool.client.scatter(b"data").result() == b"data"
 
 
 @pytest.mark.parametrize(("fault", "message"), [("kill", "killed by signal 9"), ("suspend", "not responded")])

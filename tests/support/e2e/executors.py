@@ -65,8 +65,16 @@ def install(directory, *packages):
 
 def run_python(user, python, *arguments):
     """Run a program in the user's directory ``work``, and return its output. A warning is an error."""
-    command = [python, "-W", "error::UserWarning", *arguments]
-    options = {"cwd": user.home / "work", "env": user.environment(), "timeout": 1200}
+    command = [
+        "timeout",
+        "--signal=ABRT",
+        "1200",
+        python,
+        "-Xfaulthandler",
+        "-Werror::UserWarning",
+        *arguments,
+    ]
+    options = {"cwd": user.home / "work", "env": user.environment()}
     done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     assert done.returncode == 0, done.stdout + done.stderr
     assert "Traceback" not in done.stderr

@@ -6,6 +6,7 @@ Dask's own adaptive scaling waits forever for a job that was rejected or that fa
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import json
 import math
 import os
@@ -26,12 +27,14 @@ IDLE_SECONDS = 30  # until a worker without work or data leaves
 CANCEL_SECONDS = 3  # until a worker that is still running a cancelled call is replaced
 SURPLUS_SECONDS = 5  # until a job that is no longer needed leaves the queue
 DATA_SECONDS = 3600  # without any task, until the data on the workers is released
+SCATTER_RETRIES = 20  # each waits 30 s for a worker that does not respond
+MAX_LOSSES = 4  # of the workers that run one task
 SETTINGS = {
     # One task at a time, so that a worker's death is not blamed on the calls that only waited for it.
     "distributed.scheduler.worker-saturation": 1.0,
     # A call that holds the GIL delays the heartbeat. The job's state shows whether a worker is alive.
     "distributed.scheduler.worker-ttl": None,
-    "distributed.scheduler.allowed-failures": 3,
+    "distributed.scheduler.allowed-failures": MAX_LOSSES - 1,
 }
 WORKER_VARIABLES = {
     "DASK_DISTRIBUTED__WORKER__MEMORY__PAUSE": "False",  # nothing would ever resume it
@@ -194,7 +197,10 @@ def _extend(scheduler: Any, pool: Pool) -> None:
     is_rootish, scatter = scheduler.is_rootish, scheduler.handlers["scatter"]
 
     async def scatter_to_new_worker(**request: Any) -> Any:
-        await pool.wait_for_workers(1)
+        for _ in range(SCATTER_RETRIES):
+            await pool.wait_for_workers(1)
+            with contextlib.suppress(OSError):  # the worker was lost, or is busy with a slow import
+                return await scatter(**request)
         return await scatter(**request)
 
     # Such tasks stay in the scheduler's queue until any worker is free, also one that has yet to start.

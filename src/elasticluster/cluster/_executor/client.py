@@ -9,9 +9,11 @@ from typing import Any
 
 from distributed import Client, Security
 
+from elasticluster._node.executor.scheduler import MAX_LOSSES
+from elasticluster._node.executor.supervisor import SILENCE_SECONDS
 from elasticluster._node.executor.worker import MODULE, isolate_tls_errors
 from elasticluster.cluster._executor.connection import Connection
-from elasticluster.exceptions import UsageError
+from elasticluster.exceptions import ClusterError, UsageError
 
 _CONNECT_SECONDS = 30
 _CLOSE_SECONDS = 5
@@ -28,11 +30,16 @@ class RunBatch:
 
 
 class ExecutorClient(Client):  # type: ignore[misc]
-    """It is not the default client, so that a library's local use of Dask stays local."""
+    """It is not the default client, so that a library's local use of Dask stays local.
+
+    Attributes:
+        failure: the error with which the client was abandoned.
+    """
 
     def __init__(self, address: str, connection: Connection, key: str, certificate: str) -> None:
         isolate_tls_errors()
         self._connection = connection
+        self.failure: Exception | None = None
         security = Security(tls_ca_file=certificate, tls_client_cert=certificate, tls_client_key=key)
         super().__init__(
             address,
@@ -41,6 +48,7 @@ class ExecutorClient(Client):  # type: ignore[misc]
             set_as_default=False,
             direct_to_workers=False,
         )
+        self.rpc.timeout = SILENCE_SECONDS  # the scheduler accepts no connection while it imports a module
 
     def ncores(self, workers: object = None, **options: Any) -> dict[str, int]:
         """Return the threads that there may be. With fewer than two, joblib would run everything locally."""
@@ -52,8 +60,17 @@ class ExecutorClient(Client):  # type: ignore[misc]
             raise UsageError(f"Cannot wait for {n_workers} workers; this executor has room for {capacity}.")
         self.sync(self.scheduler.start_workers, count=n_workers, callback_timeout=timeout)
 
+    def explain_deaths(self, calls: str) -> ClusterError:
+        """Return the error for calls that have lost too many workers."""
+        loss = "\n".join(self._connection.status.last_loss)
+        return ClusterError(
+            f"{MAX_LOSSES} workers died while they ran {calls}. {loss}".rstrip(),
+            hint="Check whether it crashes, or exceeds `memory` or a time limit.",
+        )
+
     def abandon(self, error: Exception | None) -> None:
         """Close the client. Whoever is waiting for one of its futures gets `error`."""
+        self.failure = error
 
         async def fail() -> None:
             for state in [*self.futures.values()]:

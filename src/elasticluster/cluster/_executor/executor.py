@@ -103,6 +103,10 @@ class ClusterExecutor(Executor):
     def client(self) -> Client:
         """The Dask client, for arrays, data frames and joblib. It closes with the executor."""
         self._display.follow_caller()
+        with contextlib.suppress(ImportError):  # joblib is optional
+            from elasticluster.cluster._executor.joblib_backend import register
+
+            register()
         return self._client
 
     def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
@@ -304,15 +308,8 @@ class ClusterExecutor(Executor):
         from distributed import KilledWorker
 
         if isinstance(error, KilledWorker):
-            loss = "\n".join(self._connection.status.last_loss)
-            is_single = batch.stop - batch.start == 1
-            calls = (
-                "this call" if is_single else f"the calls with the indices {batch.start} to {batch.stop - 1}"
-            )
-            return ClusterError(
-                f"{error.allowed_failures + 1} workers died while they ran {calls}. {loss}".rstrip(),
-                hint="Check whether it crashes, or exceeds `memory` or a time limit.",
-            )
+            several = f"the calls with the indices {batch.start} to {batch.stop - 1}"
+            return self._client.explain_deaths("this call" if batch.stop - batch.start == 1 else several)
         return (
             ClusterError(str(error)) if isinstance(error, CancelledError | asyncio.CancelledError) else error
         )
