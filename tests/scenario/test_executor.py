@@ -1,6 +1,7 @@
 """An executor on a local Dask cluster. The functions are local ones, which are pickled by value."""
 
 import array
+import asyncio
 import concurrent.futures
 import contextlib
 import functools
@@ -272,6 +273,26 @@ def test_joblib_raises_a_calls_exception_with_its_traceback(pool):
 def test_joblib_raises_the_reason_why_its_calls_cannot_finish(create, options, message):
     with pytest.raises(ClusterError, match=message):
         run_with_joblib(create(*options, max_workers=1), lambda _: os._exit(1))
+
+
+def test_joblib_cancels_the_other_calls_after_an_exception_and_leaves_the_client_usable(pool, monkeypatch):
+    gather = pool.client.scheduler.gather
+
+    async def gather_slowly(**request):
+        await asyncio.sleep(1.5)
+        return await gather(**request)
+
+    monkeypatch.setattr(pool.client.scheduler.__class__, "gather", staticmethod(gather_slowly), raising=False)
+    calls = [joblib.delayed(time.sleep)(seconds) for seconds in [-1, *[0.1] * 40]]
+    with joblib.parallel_config("dask", client=pool.client), pytest.raises(ValueError, match="non-negative"):
+        joblib.Parallel(pre_dispatch="all", batch_size=1)(calls)
+    wait_for(lambda: not any(key.startswith("batch_of_sleep") for key in [*pool.client.futures]))
+    assert pool.submit(abs, -1).result() == 1
+
+
+def test_scatter_raises_the_reason_why_no_worker_starts(create):
+    with pytest.raises(ClusterError, match="no such queue"):
+        create("--reject").client.scatter(b"data")
 
 
 def test_scatter_waits_for_a_worker_that_does_not_respond(create, tmp_path, monkeypatch):

@@ -39,7 +39,7 @@ class ExecutorClient(Client):  # type: ignore[misc]
     def __init__(self, address: str, connection: Connection, key: str, certificate: str) -> None:
         isolate_tls_errors()
         self._connection = connection
-        self.failure: Exception | None = None
+        self.failure: ClusterError | None = None
         security = Security(tls_ca_file=certificate, tls_client_cert=certificate, tls_client_key=key)
         super().__init__(
             address,
@@ -60,6 +60,15 @@ class ExecutorClient(Client):  # type: ignore[misc]
             raise UsageError(f"Cannot wait for {n_workers} workers; this executor has room for {capacity}.")
         self.sync(self.scheduler.start_workers, count=n_workers, callback_timeout=timeout)
 
+    def sync(self, *args: Any, **options: Any) -> Any:
+        """Raise the reason why the client was abandoned, instead of an error about its closed connection."""
+        try:
+            return super().sync(*args, **options)
+        except (OSError, RuntimeError):
+            if self.failure:
+                raise self.failure from None
+            raise
+
     def explain_deaths(self, calls: str) -> ClusterError:
         """Return the error for calls that have lost too many workers."""
         loss = "\n".join(self._connection.status.last_loss)
@@ -68,7 +77,7 @@ class ExecutorClient(Client):  # type: ignore[misc]
             hint="Check whether it crashes, or exceeds `memory` or a time limit.",
         )
 
-    def abandon(self, error: Exception | None) -> None:
+    def abandon(self, error: ClusterError | None) -> None:
         """Close the client. Whoever is waiting for one of its futures gets `error`."""
         self.failure = error
 
@@ -77,7 +86,7 @@ class ExecutorClient(Client):  # type: ignore[misc]
                 state.set_error(error, None)
             await asyncio.sleep(0.1)  # closing would cancel them before they have woken up
 
-        with contextlib.suppress(OSError, RuntimeError):
+        with contextlib.suppress(OSError, RuntimeError, ClusterError):
             if error and self.status != "closed":
                 self.sync(fail, callback_timeout=_CLOSE_SECONDS)
             self.close(timeout=_CLOSE_SECONDS)

@@ -6,7 +6,7 @@ The original waits forever after any failure other than an exception in the call
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from concurrent.futures import CancelledError, Future
 from typing import Any
 from uuid import uuid4
@@ -37,9 +37,11 @@ class _Backend(DaskDistributedBackend):  # type: ignore[misc]
             error = CancelledError() if future.cancelled() else future.exception()
             callback((self.client.failure or error) if error else future.result())
 
-        if self.client.failure:
-            raise self.client.failure
-        future = asyncio.run_coroutine_threadsafe(self._run(func), self.client.loop.asyncio_loop)
+        if self.client.failure or self.client.status == "closed":
+            future: Future[Any] = Future()  # joblib would not notice an exception that is raised here
+            future.set_exception(RuntimeError("cannot schedule new futures after shutdown"))
+        else:
+            future = asyncio.run_coroutine_threadsafe(self._run(func), self.client.loop.asyncio_loop)
         self._unfinished.add(future)
         future.add_done_callback(report)
         return future
@@ -51,17 +53,31 @@ class _Backend(DaskDistributedBackend):  # type: ignore[misc]
     async def _run(self, calls: Any) -> Any:
         for _ in range(MAX_LOSSES):
             scattered = self.call_data_futures
-            batch, tasks = await self._to_func_args(calls)
+            batch, tasks = await _shield(self._to_func_args(calls))
             options = {"key": f"{batch!r}-{uuid4().hex}", **self.submit_kwargs}
             try:
-                task = self.client.submit(_TracebackCapturingWrapper(batch), tasks=tasks, **options)
-                return await self.client.gather(task, asynchronous=True)
+                return await self._fetch(
+                    self.client.submit(_TracebackCapturingWrapper(batch), tasks=tasks, **options)
+                )
             except CancelledError:  # a large argument was on a lost worker
                 if scattered is self.call_data_futures:  # no other batch has begun to send them again
                     self.call_data_futures, self.data_futures = type(scattered)(), {}
             except KilledWorker:
                 break
         raise self.client.explain_deaths("one of joblib's calls or held its data")
+
+    async def _fetch(self, task: Any) -> Any:
+        try:
+            return await _shield(self.client.gather(task, asynchronous=True))
+        finally:
+            task.release()
+
+
+def _shield(request: Awaitable[Any]) -> Awaitable[Any]:
+    """Dask shares one request among several futures, so cancelling it would break the client."""
+    running = asyncio.ensure_future(request)
+    running.add_done_callback(lambda done: done.cancelled() or done.exception())  # or asyncio logs it
+    return asyncio.shield(running)
 
 
 def register() -> None:
