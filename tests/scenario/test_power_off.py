@@ -1,6 +1,7 @@
 """A role's power-off rules reach its nodes, and the timer's script follows them."""
 
 import json
+import os
 import shutil
 import subprocess
 import time
@@ -181,6 +182,21 @@ def test_timer_powers_off_a_node_that_has_no_power_off_rules_yet(world):
     files = start(world)[1].files
     node = Node(world.directory / "new", {name: files[name] for name in ("check.sh", "delays")})
     assert node.check(1)[-1].endswith("poweroff.target")
+
+
+def test_jump_of_the_clock_postpones_an_idle_deadline_but_no_other(world):
+    node, now = start(world)[1], int(time.time())
+    idle = node.directory / "run/elasticluster-limits/idle"
+
+    def check_after_sleep(deadline):
+        os.utime(next(node.state.glob("boots/*")), (now - 7200, now - 7200))
+        idle.write_text(f"{now - 5400} idle\n")
+        return node.check(deadline)
+
+    assert node.check(now + 3600) == []
+    assert check_after_sleep(now + 3600) == []
+    assert now < int(idle.read_text().split()[0]) < now + 1800  # in case the monitor hangs
+    assert check_after_sleep(now - 3600)[-1].endswith("poweroff.target")
 
 
 @pytest.mark.parametrize(

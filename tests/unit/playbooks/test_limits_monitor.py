@@ -236,3 +236,12 @@ def test_idle_pause_waits_for_one_backup_but_not_forever(tmp_path, monkeypatch, 
     node.sample(100, "jobs")
     assert next(now for now in range(160, 9000, 600) if node.sample(now)) == 160 + delay
     assert verbs.count("start") == 1
+
+
+@pytest.mark.parametrize(("seconds", "activity"), [(300, ""), (7200, "jump of the clock")])
+def test_time_in_which_the_host_slept_is_not_idle(monkeypatch, seconds, activity):
+    monkeypatch.setattr(monitor, "list_processes", dict)
+    monkeypatch.setattr(Terminals, "were_used", lambda _: False)
+    sampler, now = monitor.Sampler([], []), monitor.time.time()
+    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=lambda: now + seconds))
+    assert [sampler.find_activity(1800) for _ in range(2)] == [activity, ""]

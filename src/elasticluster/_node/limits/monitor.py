@@ -32,6 +32,7 @@ HEARTBEAT = Path("/run/elasticluster-controller")
 POLL_SECONDS = 10
 REPORT_SECONDS = 15  # how long a worker may take to report activity
 LEASE_SECONDS = 1800  # how long a worker stays on with neither a coordinator nor work
+JUMP_SECONDS = 600  # a longer time between two samples was not observed, so it does not count as idle
 FINISHED = "finished"  # a file in RUN, which the autoscaler touches while only a run's results are left
 FINISHED_SECONDS = 60  # how long that is valid
 FINISHED_IDLE_LIMIT = 120  # the idle limit meanwhile
@@ -177,6 +178,8 @@ class Sampler:
             return f"process {name}"
         if has_input or has_session:
             return "terminal input" if has_input else "SSH session"
+        if seconds > JUMP_SECONDS:
+            return "jump of the clock"
         if abs(self._sampled - self._probed) < min(time_left / 6, 60):
             return ""
         self._probed = self._sampled
