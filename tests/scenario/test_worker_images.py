@@ -16,6 +16,7 @@ from tests.support.fakes import FakeClock
 from elasticluster.cluster._core.handle import Handle
 from elasticluster.cluster._managed import service
 from elasticluster.engine.images.worker_builder import Builder
+from elasticluster.engine.images.workers import WorkerImages
 from elasticluster.exceptions import CredentialsError, QuotaError
 from elasticluster.model import Failure, Layer, SetupResult
 from elasticluster.providers.ansible_provider import AnsibleSetupProvider
@@ -527,6 +528,22 @@ def test_cost_includes_the_builder(lab):
 
     lab.patch.setattr(AnsibleSetupProvider, "bake", install)
     lab.ok("start a")
+    lab.ok("stop a --yes")
+    assert lab.read_cost() == (pytest.approx(1, abs=0.01), "about")
+
+
+@pytest.mark.parametrize("is_slow", [True, False])
+def test_builder_costs_nothing_while_it_waits_for_the_end_of_the_setup(lab, is_slow):
+    report = WorkerImages._report_result
+
+    def report_later(images, builder):
+        assert [machine.state for machine in lab.builders] == [STOPPED] * is_slow
+        lab.site.pass_time(HOUR)
+        return report(images, builder)
+
+    lab.patch.setattr(WorkerImages, "_report_result", report_later)
+    lab.template["autoscaler"], lab.cloud.has_slow_snapshots = "managed", is_slow
+    assert "workers is ready" in lab.ok("start a")
     lab.ok("stop a --yes")
     assert lab.read_cost() == (pytest.approx(1, abs=0.01), "about")
 

@@ -24,7 +24,7 @@ from elasticluster.engine.operation import Operation
 from elasticluster.engine.plan import Batch, find_instance_ids
 from elasticluster.engine.ports import Clock, ClusterStore, EventLog
 from elasticluster.engine.setup_job import make_setup_job
-from elasticluster.engine.worker_images import needs_builder_until_ready
+from elasticluster.engine.worker_images import is_ready, needs_builder_until_ready
 from elasticluster.exceptions import ClusterError, ElastiClusterError
 from elasticluster.model import (
     ClusterRecord,
@@ -165,7 +165,9 @@ class Builder:
             return
         except Exception as error:  # noqa: BLE001 - the cluster can do without the image, whatever went wrong
             self.error = str(error)
-        self.is_handed_over = is_needed and can_hand_over and not self.error
+        if is_needed and can_hand_over and not self.error:
+            # An instance that cannot be stopped is billed until it is deleted, but its image is ready by now.
+            self.is_handed_over = not is_ready(self._parent.cluster, self._operation.context, self.kind)
         if not self.is_handed_over:
             self.delete()
 

@@ -224,15 +224,15 @@ class WorkerImages:
             build = cluster.image_builds[builder.kind]
             build = replace(build, since=builder.launched, captured=builder.captured)
             operation.cluster = cluster.with_build(builder.kind, build)
-            if builder.deleted:
+            if builder.is_handed_over and not bills_stopped(operation.context.provider):
+                self._count(builder.kind, builder.captured)
+            elif builder.deleted:
                 self._count(builder.kind, builder.deleted if builder.instance_id else builder.launched)
             elif not builder.is_handed_over:
                 operation.warn(
                     f"Could not delete the image builder of '{builder.kind}' nodes. "
                     f"To try again: {CommandLine('setup', cluster.name)}"
                 )
-            elif not bills_stopped(operation.context.provider):
-                self._count(builder.kind, builder.captured)
         operation.save()
         relax_budget(operation)
 
