@@ -189,7 +189,7 @@ def test_jump_of_the_clock_postpones_an_idle_deadline_but_no_other(world):
     idle = node.directory / "run/elasticluster-limits/idle"
 
     def check_after_sleep(deadline):
-        os.utime(next(node.state.glob("boots/*")), (now - 7200, now - 7200))
+        os.utime(idle.with_name("checked"), (now - 7200, now - 7200))
         idle.write_text(f"{now - 5400} idle\n")
         return node.check(deadline)
 

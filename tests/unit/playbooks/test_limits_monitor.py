@@ -238,10 +238,13 @@ def test_idle_pause_waits_for_one_backup_but_not_forever(tmp_path, monkeypatch, 
     assert verbs.count("start") == 1
 
 
-@pytest.mark.parametrize(("seconds", "activity"), [(300, ""), (7200, "jump of the clock")])
-def test_time_in_which_the_host_slept_is_not_idle(monkeypatch, seconds, activity):
+@pytest.mark.parametrize(
+    ("seconds", "awake", "is_active"), [(300, 300, False), (300, 10, True), (7200, 7200, True)]
+)
+def test_time_in_which_the_host_slept_is_not_idle(monkeypatch, seconds, awake, is_active):
     monkeypatch.setattr(monitor, "list_processes", dict)
     monkeypatch.setattr(Terminals, "were_used", lambda _: False)
-    sampler, now = monitor.Sampler([], []), monitor.time.time()
-    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=lambda: now + seconds))
-    assert [sampler.find_activity(1800) for _ in range(2)] == [activity, ""]
+    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=float, monotonic=float))
+    sampler = monitor.Sampler([], [])
+    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=lambda: seconds, monotonic=lambda: awake))
+    assert [bool(sampler.find_activity(1800)) for _ in range(2)] == [is_active, False]

@@ -6,7 +6,8 @@ mkdir -p $run
 [ -s $run/booted ] || echo "$now" >$run/booted
 read -r booted <$run/booted
 # The clock has jumped, as when a container's host wakes up. The monitor needs time to renew its deadline.
-checked=$(date -r "$state/boots/$booted" +%s 2>/dev/null) || checked=$now
+checked=$(date -r $run/checked +%s 2>/dev/null) || checked=$now
+touch -d "@$now" $run/checked
 if [ $((now - checked)) -gt 600 ] && [ -s $run/idle ]; then echo "$((now + 600)) idle" >$run/idle; fi
 # Most clouds do not say when an instance stopped. A power failure cannot damage a file's time.
 mkdir -p $state/boots

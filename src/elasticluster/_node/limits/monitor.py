@@ -32,7 +32,8 @@ HEARTBEAT = Path("/run/elasticluster-controller")
 POLL_SECONDS = 10
 REPORT_SECONDS = 15  # how long a worker may take to report activity
 LEASE_SECONDS = 1800  # how long a worker stays on with neither a coordinator nor work
-JUMP_SECONDS = 600  # a longer time between two samples was not observed, so it does not count as idle
+JUMP_SECONDS = 30  # that the clock may gain on the monotonic one between two samples
+GAP_SECONDS = 600  # between two samples; a suspended virtual machine's monotonic clock can keep running
 FINISHED = "finished"  # a file in RUN, which the autoscaler touches while only a run's results are left
 FINISHED_SECONDS = 60  # how long that is valid
 FINISHED_IDLE_LIMIT = 120  # the idle limit meanwhile
@@ -159,7 +160,7 @@ class Sampler:
     def __init__(
         self, probes: list[dict[str, Any]], job_processes: list[str], sessions: SshSessions | None = None
     ) -> None:
-        self._sampled, self._probed = time.time(), 0.0
+        self._sampled, self._probed, self._awake = time.time(), 0.0, time.monotonic()
         self._probes = [Probe(config, self._sampled, HEARTBEAT) for config in probes]
         self._job_processes, self._processes = tuple(job_processes), list_processes()
         self._sessions, self._terminals = sessions, Terminals()
@@ -169,8 +170,8 @@ class Sampler:
 
         The roles' scripts are expensive. They run once a minute, and more often as `time_left` runs out.
         """
-        before, since = self._processes, self._sampled
-        self._processes, self._sampled = list_processes(), time.time()
+        before, since, awake = self._processes, self._sampled, self._awake
+        self._processes, self._sampled, self._awake = list_processes(), time.time(), time.monotonic()
         seconds = max(self._sampled - since, POLL_SECONDS)
         has_session = self._sessions is not None and self._sessions.has_started()
         has_input = self._terminals.were_used()
@@ -178,7 +179,7 @@ class Sampler:
             return f"process {name}"
         if has_input or has_session:
             return "terminal input" if has_input else "SSH session"
-        if seconds > JUMP_SECONDS:
+        if seconds > min(self._awake - awake + JUMP_SECONDS, GAP_SECONDS):  # that time was not observed
             return "jump of the clock"
         if abs(self._sampled - self._probed) < min(time_left / 6, 60):
             return ""
