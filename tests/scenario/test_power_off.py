@@ -195,7 +195,9 @@ def test_jump_of_the_clock_postpones_an_idle_deadline_but_no_other(world):
 
     assert node.check(now + 3600) == []
     assert check_after_sleep(now + 3600) == []
-    assert now < int(idle.read_text().split()[0]) < now + 1800  # in case the monitor hangs
+    assert node.check(now + 3600) == []
+    os.utime(idle.with_name("jumped"), (now - 600, now - 600))  # the monitor hangs
+    assert node.check(now + 3600)[-1].endswith("poweroff.target")
     assert check_after_sleep(now - 3600)[-1].endswith("poweroff.target")
 
 

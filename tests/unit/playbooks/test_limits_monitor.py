@@ -1,5 +1,6 @@
 """Idle detection and deadline sharing. The monitor only writes files; it never powers anything off."""
 
+import json
 import os
 from types import SimpleNamespace
 
@@ -238,13 +239,30 @@ def test_idle_pause_waits_for_one_backup_but_not_forever(tmp_path, monkeypatch, 
     assert verbs.count("start") == 1
 
 
+@pytest.mark.parametrize("during", ["sample", "sleep"])
 @pytest.mark.parametrize(
-    ("seconds", "awake", "is_active"), [(300, 300, False), (300, 10, True), (7200, 7200, True)]
+    ("seconds", "awake", "is_idle"), [(300, 300, True), (300, 10, False), (7200, 7200, False)]
 )
-def test_time_in_which_the_host_slept_is_not_idle(monkeypatch, seconds, awake, is_active):
-    monkeypatch.setattr(monitor, "list_processes", dict)
-    monkeypatch.setattr(Terminals, "were_used", lambda _: False)
-    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=float, monotonic=float))
-    sampler = monitor.Sampler([], [])
-    monkeypatch.setattr(monitor, "time", SimpleNamespace(time=lambda: seconds, monotonic=lambda: awake))
-    assert [bool(sampler.find_activity(1800)) for _ in range(2)] == [is_active, False]
+def test_time_in_which_the_host_slept_is_not_idle(monkeypatch, tmp_path, during, seconds, awake, is_idle):
+    config = {"idle": 120, "coordinator": None, "probes": [], "job_processes": []}
+    clock, node, events = SimpleNamespace(wall=0, awake=0), Monitor(config, 0, tmp_path, tmp_path), []
+
+    def note(event):
+        events.append(event)
+        if event == during and events.count(event) == 1:
+            clock.wall, clock.awake = seconds, awake
+        if events.count("sleep") == 3:
+            raise KeyboardInterrupt
+        return ""
+
+    fake = SimpleNamespace(time=lambda: clock.wall, monotonic=lambda: clock.awake, ctime=str)
+    fake.sleep = lambda _: note("sleep")
+    (tmp_path / "monitor.json").write_text(json.dumps(config))
+    monkeypatch.setattr(Monitor, "listen", lambda _: None)
+    monkeypatch.setattr(monitor.Sampler, "find_activity", lambda *_: note("sample"))
+    replacements = {"time": fake, "Monitor": lambda *_: node, "STATE": tmp_path, "RUN": tmp_path}
+    for name, value in (replacements | {"SshSessions": lambda *_, **__: None}).items():
+        monkeypatch.setattr(monitor, name, value)
+    with pytest.raises(KeyboardInterrupt):
+        monitor.main()
+    assert (node.verdict is not None) == is_idle

@@ -8,13 +8,16 @@ read -r booted <$run/booted
 # The clock has jumped, as when a container's host wakes up. The monitor needs time to renew its deadline.
 checked=$(date -r $run/checked +%s 2>/dev/null) || checked=$now
 touch -d "@$now" $run/checked
-if [ $((now - checked)) -gt 600 ] && [ -s $run/idle ]; then echo "$((now + 600)) idle" >$run/idle; fi
+[ $((now - checked)) -le 600 ] || touch -d "@$now" $run/jumped
+jumped=$(date -r $run/jumped +%s 2>/dev/null) || jumped=0
+idle=$run/idle
+[ "$now" -lt "$jumped" ] || [ "$now" -ge $((jumped + 600)) ] || idle=/dev/null
 # Most clouds do not say when an instance stopped. A power failure cannot damage a file's time.
 mkdir -p $state/boots
 touch -d "@$now" "$state/boots/$booted"
 read -r delay grace <$state/delays
 read -r due reason <<END
-$(grep -hs '^[0-9]' $state/deadlines $run/idle | sort -n)
+$(grep -hs '^[0-9]' $state/deadlines $idle | sort -n)
 END
 [ -n "$due" ] || due=$((now + 86400))
 # Deadlines from an earlier boot may be stale, so leave time for `resume` to replace them.

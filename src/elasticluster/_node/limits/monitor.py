@@ -160,7 +160,7 @@ class Sampler:
     def __init__(
         self, probes: list[dict[str, Any]], job_processes: list[str], sessions: SshSessions | None = None
     ) -> None:
-        self._sampled, self._probed, self._awake = time.time(), 0.0, time.monotonic()
+        self._sampled, self._probed = time.time(), 0.0
         self._probes = [Probe(config, self._sampled, HEARTBEAT) for config in probes]
         self._job_processes, self._processes = tuple(job_processes), list_processes()
         self._sessions, self._terminals = sessions, Terminals()
@@ -170,8 +170,8 @@ class Sampler:
 
         The roles' scripts are expensive. They run once a minute, and more often as `time_left` runs out.
         """
-        before, since, awake = self._processes, self._sampled, self._awake
-        self._processes, self._sampled, self._awake = list_processes(), time.time(), time.monotonic()
+        before, since = self._processes, self._sampled
+        self._processes, self._sampled = list_processes(), time.time()
         seconds = max(self._sampled - since, POLL_SECONDS)
         has_session = self._sessions is not None and self._sessions.has_started()
         has_input = self._terminals.were_used()
@@ -179,8 +179,6 @@ class Sampler:
             return f"process {name}"
         if has_input or has_session:
             return "terminal input" if has_input else "SSH session"
-        if seconds > min(self._awake - awake + JUMP_SECONDS, GAP_SECONDS):  # that time was not observed
-            return "jump of the clock"
         if abs(self._sampled - self._probed) < min(time_left / 6, 60):
             return ""
         self._probed = self._sampled
@@ -341,7 +339,8 @@ class Monitor:
 def main() -> None:
     config = json.loads(read_text(STATE / "monitor.json"))
     RUN.mkdir(exist_ok=True)
-    monitor = Monitor(config, time.time())
+    now, awake = time.time(), time.monotonic()
+    monitor = Monitor(config, now)
     sessions = SshSessions(RUN / "ssh-session", bashrc=BASHRC)
     sampler = Sampler(config["probes"], config["job_processes"], sessions)
     volatile = VolatileFiles(config["volatile"]) if config.get("volatile") else None
@@ -352,7 +351,10 @@ def main() -> None:
         files = volatile.describe(monitor.time_left, is_busy=bool(activity)) if volatile else ""
         name = socket.gethostname()
         files = files and f"{name} {files}"[:MAX_FILES_TEXT]
-        monitor.update(activity and f"{activity} on {name}", time.time(), files)
+        before, awake_before, now, awake = now, awake, time.time(), time.monotonic()
+        if now - before > min(awake - awake_before + JUMP_SECONDS, GAP_SECONDS):  # that time was not observed
+            activity = activity or "jump of the clock"
+        monitor.update(activity and f"{activity} on {name}", now, files)
         time.sleep(POLL_SECONDS)
 
 
