@@ -16,7 +16,7 @@ PROGRESS = "benchmarks/results/tests-full-progress.json"
 _DIRECTORIES = (".ci", ".github", "benchmarks", "docs", "examples", "scripts", "src", "tests")
 _FILES = ("*.md", "*.toml", ".ansible-lint", ".pre-commit-config.yaml", "LICENSE", "requirements*.txt")
 _GENERATED = ("__pycache__", "*.egg-info", ".*_cache", ".ansible", ".hypothesis", ".*.sw?", "*~")
-_DOCUMENTS = ("*.md", "docs/*", "benchmarks/results/*")
+_DOCUMENTS = ("*.md", "docs/*", "benchmarks/*")  # no test runs or imports a benchmark
 _TEST_FILES = "tests/*/test_*.py"  # nothing imports them
 
 

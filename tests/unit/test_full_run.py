@@ -274,6 +274,7 @@ def test_script_resumes_unless_its_arguments_select_only_some_tests(checkout):
         ("requirements-dev.txt", "code"),
         ("README.md", "documents"),
         ("docs/images/new.png", "documents"),
+        ("benchmarks/history.py", "documents"),
         ("benchmarks/results/history.json", "documents"),
         (RESULT, None),
         (PROGRESS, None),
