@@ -6,6 +6,7 @@ mkdir -p $run
 [ -s $run/booted ] || echo "$now" >$run/booted
 read -r booted <$run/booted
 # The clock has jumped, as when a container's host wakes up. The monitor needs time to renew its deadline.
+# A jump of up to 600 seconds cannot outlast that deadline, which the monitor keeps 1,800 seconds ahead.
 checked=$(date -r $run/checked +%s 2>/dev/null) || checked=$now
 touch -d "@$now" $run/checked
 [ $((now - checked)) -le 600 ] || touch -d "@$now" $run/jumped
