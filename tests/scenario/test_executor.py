@@ -6,6 +6,7 @@ import concurrent.futures
 import contextlib
 import functools
 import itertools
+import multiprocessing
 import os
 import random
 import signal
@@ -275,19 +276,21 @@ def test_joblib_raises_the_reason_why_its_calls_cannot_finish(create, options, m
         run_with_joblib(create(*options, max_workers=1), lambda _: os._exit(1))
 
 
-def test_joblib_cancels_the_other_calls_after_an_exception_and_leaves_the_client_usable(pool, monkeypatch):
+def test_joblib_cancels_its_calls_after_a_timeout_and_leaves_the_client_usable(pool, monkeypatch):
+    """Dask sends five requests for results at once. The timeout comes while a sixth is waiting."""
+    pool.client.wait_for_workers(2)
     gather = pool.client.scheduler.gather
 
     async def gather_slowly(**request):
-        await asyncio.sleep(1.5)
+        await asyncio.sleep(4)
         return await gather(**request)
 
     monkeypatch.setattr(pool.client.scheduler.__class__, "gather", staticmethod(gather_slowly), raising=False)
-    calls = [joblib.delayed(time.sleep)(seconds) for seconds in [-1, *[0.1] * 40]]
-    with joblib.parallel_config("dask", client=pool.client), pytest.raises(ValueError, match="non-negative"):
-        joblib.Parallel(pre_dispatch="all", batch_size=1)(calls)
+    calls = [joblib.delayed(time.sleep)(0.1) for _ in range(80)]
+    with joblib.parallel_config("dask", client=pool.client), pytest.raises(multiprocessing.TimeoutError):
+        joblib.Parallel(pre_dispatch="all", batch_size=1, timeout=3)(calls)
     wait_for(lambda: not any(key.startswith("batch_of_sleep") for key in [*pool.client.futures]))
-    assert pool.submit(abs, -1).result() == 1
+    assert pool.client.submit(abs, -1).result(timeout=60) == 1
 
 
 def test_scatter_raises_the_reason_why_no_worker_starts(create):
