@@ -1,5 +1,7 @@
 """Containers can exchange addresses when a cluster resumes, and the daemons boot with the old ones."""
 
+import json
+
 import pytest
 from tests.support.e2e.nodes import container
 
@@ -12,6 +14,12 @@ def read_address(node):
     node.reload()
     (network,) = node.attrs["NetworkSettings"]["Networks"].values()
     return network["IPAddress"]
+
+
+def read_setup_start(user, cluster):
+    trace = user.home / f".elasticluster/storage/{cluster}.trace.jsonl"
+    header, *events = map(json.loads, trace.read_text().splitlines())
+    return header["started"] + next(event["at"] for event in events if event.get("phase") == "setup")
 
 
 @pytest.mark.parametrize("template", ["gridengine", "htcondor", "slurm"])
@@ -31,5 +39,8 @@ def test_cluster_resumes_after_two_nodes_exchange_addresses(template, new_user, 
         for node in nodes.values():  # no daemon was left to try an old address until systemd gave up
             journal = node.exec_run("journalctl --output=cat _PID=1").output.decode()
             assert "Started" in journal
-            assert "timed out" not in journal
+            assert not [line for line in journal.splitlines() if "timed out" in line]
+        # Before setup began, the controller had answered, so that the interrupted jobs could be held.
+        recovered = nodes["frontend001"].exec_run(f"stat -c %W /run/elasticluster-holds/{template}.recovered")
+        assert 0 < int(recovered.output) <= read_setup_start(user, template)
     user.ok("stop", "--yes", template)

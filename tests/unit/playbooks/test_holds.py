@@ -2,8 +2,10 @@
 
 import io
 import json
+import os
 import sys
 import time
+from pathlib import Path
 
 import pytest
 from tests.support.playbooks.fake_slurm import FakeSlurm, running
@@ -288,3 +290,24 @@ def test_openpbs_lists_an_array_as_one_job(node):
         Job("2[].front", 86400, ["compute003"], USER),
         Job("5.front"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("address", "has_moved"), [("(192.0.2.7)", True), ("(127.0.0.1)", False), ("", False)]
+)
+def test_slurm_is_asked_on_the_loopback_address_only_if_its_own_has_changed(
+    address, has_moved, tmp_path, monkeypatch
+):
+    conf, text = tmp_path / "slurm.conf", "ClusterName=lab\nSlurmctldHost=frontend001{}\nInclude nodes.conf\n"
+    conf.write_text(text.format(address))
+    monkeypatch.setenv("SLURM_CONF", str(conf))
+    with slurm.reach_moved_controller(conf):
+        used = Path(os.environ["SLURM_CONF"])
+        assert (used.parent, used != conf) == (tmp_path, has_moved)
+        assert used.read_text() == text.format("(127.0.0.1)" if has_moved else address)
+    assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {conf.name: text.format(address)}
+
+
+def test_recovery_needs_no_slurm_configuration(tmp_path):
+    with slurm.reach_moved_controller(tmp_path / "slurm.conf"):
+        assert not [*tmp_path.iterdir()]

@@ -3,8 +3,14 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
 import re
-from collections.abc import Sequence
+import socket
+import sys
+import tempfile
+from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from elasticluster.playbooks.nodelib import run
 from elasticluster.playbooks.roles.elasticluster_holds.files.ledger import ADMIN, USER, Job, Scheduler, main
@@ -23,6 +29,7 @@ from elasticluster.playbooks.roles.slurm.files.query import (
     query_workers,
 )
 
+CONF = Path("/etc/slurm/slurm.conf")
 STARTED = ("RUNNING", "SUSPENDED", "STOPPED")
 FIELDS = ("JobID", "JobArrayID", "HetJobOffset", "BatchFlag", "Requeue", "RestartCnt", "PriorityLong")
 
@@ -79,9 +86,34 @@ def find_lost(jobs: Sequence[Job]) -> list[str]:
     return [job.id for job in jobs if any(has_failed(nodes.get(name), job.started) for name in job.nodes)]
 
 
+def is_own_address(address: str) -> bool:
+    with contextlib.suppress(OSError), socket.create_server((address, 0)):
+        return True
+    return False
+
+
+@contextlib.contextmanager
+def reach_moved_controller(conf: Path) -> Iterator[None]:
+    """Use the loopback address if this node has resumed with another address than the one in `conf`.
+
+    Setup corrects that file only later. The copy is in the same directory, because of ``Include``.
+    """
+    text = conf.read_text() if conf.exists() else ""  # the first setup may have failed
+    found = re.search(r"(?m)^(SlurmctldHost=[^\s(]+)\(([^)]+)\)", text)
+    if not found or is_own_address(found[2]):
+        yield
+        return
+    with tempfile.NamedTemporaryFile("w", dir=conf.parent, prefix=".") as copy:
+        copy.write(text.replace(found[0], f"{found[1]}(127.0.0.1)"))
+        copy.flush()
+        os.environ["SLURM_CONF"] = copy.name
+        yield
+
+
 SCHEDULER = Scheduler(
     "slurm", "slurmctld.service", list_jobs, hold, release, find_alive, find_reclaimed, find_lost
 )
 
 if __name__ == "__main__":
-    main(SCHEDULER)
+    with reach_moved_controller(CONF) if sys.argv[1] == "recover" else contextlib.nullcontext():
+        main(SCHEDULER)
