@@ -85,7 +85,7 @@ def test_backups_on_google_cloud_storage_are_listed_unless_they_are_damaged(obje
 
 
 @pytest.mark.full
-@pytest.mark.requires("micromamba")
+@pytest.mark.requires("micromamba", "registry")
 def test_backups_on_s3_are_listed_only_with_a_valid_key(objects, tmp_path):
     with s3_server(tmp_path, "127.0.0.1") as server:
         for name, data in objects.items():
