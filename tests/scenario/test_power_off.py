@@ -198,7 +198,17 @@ def test_jump_of_the_clock_postpones_an_idle_deadline_but_no_other(world):
     assert node.check(now + 3600) == []
     os.utime(idle.with_name("jumped"), (now - 600, now - 600))  # the monitor hangs
     assert node.check(now + 3600)[-1].endswith("poweroff.target")
+    idle.with_name(f"announced-{now - 5400}-now").unlink()
     assert check_after_sleep(now - 3600)[-1].endswith("poweroff.target")
+
+
+def test_idle_shutdown_that_has_begun_goes_on_after_a_jump_of_the_clock(world):
+    node, now = start(world)[0], int(time.time())
+    idle = node.directory / "run/elasticluster-limits/idle"
+    idle.write_text(f"{now - 5400} idle\n")
+    node.check(now + 3600)
+    os.utime(idle.with_name("checked"), (now - 5400, now - 5400))
+    assert node.check(now + 3600)[-1].endswith("poweroff.target")
 
 
 @pytest.mark.parametrize(

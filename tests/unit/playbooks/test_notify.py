@@ -183,7 +183,9 @@ def test_deadline_that_passed_during_a_pause_is_not_reported_before_resume_repla
     assert node.poll(now + 10, now + 900) == [None, "limit_reached"]
 
 
-def test_idle_limit_is_reported_only_when_reached(node):
+def test_idle_limit_is_reported_only_when_the_timer_begins_the_shutdown(node):
     node.set_deadline(BOOT + 100 * HOUR, "lifetime")
     (node.path / "idle").write_text(f"{BOOT + 100} idle\n")
-    assert node.poll(BOOT + 99, BOOT + 100, BOOT + 101) == [None, "limit_reached", None]
+    assert node.poll(BOOT + 99, BOOT + 2 * HOUR) == [None, None]  # the clock has jumped
+    (node.path / f"announced-{BOOT + 100}-now").touch()
+    assert node.poll(BOOT + 2 * HOUR, BOOT + 2 * HOUR + 1) == ["limit_reached", None]

@@ -12,7 +12,10 @@ touch -d "@$now" $run/checked
 [ $((now - checked)) -le 600 ] || touch -d "@$now" $run/jumped
 jumped=$(date -r $run/jumped +%s 2>/dev/null) || jumped=0
 idle=$run/idle
-[ "$now" -lt "$jumped" ] || [ "$now" -ge $((jumped + 600)) ] || idle=/dev/null
+if [ "$now" -ge "$jumped" ] && [ "$now" -lt $((jumped + 600)) ]; then
+  read -r due _ 2>/dev/null <$idle
+  [ -e "$run/announced-$due-now" ] || idle=/dev/null # a shutdown that has begun goes on
+fi
 # Most clouds do not say when an instance stopped. A power failure cannot damage a file's time.
 mkdir -p $state/boots
 touch -d "@$now" "$state/boots/$booted"

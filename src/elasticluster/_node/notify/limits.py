@@ -74,8 +74,13 @@ class LimitWatcher:
             return 0, []
         if not (self._run / "current").exists() and now < int(booted[0]) + int(delays[0].split()[1]):
             return 0, []
-        rows = map(str.split, (*lines, *read_lines(self._run / "idle")))
+        idle = filter(self._is_announced, read_lines(self._run / "idle"))
+        rows = map(str.split, (*lines, *idle))
         return int(booted[0]), sorted((int(row[0]), row[1]) for row in rows if row and row[0].isdigit())
+
+    def _is_announced(self, deadline: str) -> bool:
+        """Return whether ``check.sh`` acts on a deadline. It ignores one that the clock jumped over."""
+        return (self._run / f"announced-{deadline.partition(' ')[0]}-now").exists()
 
     def _claim(self, key: str) -> bool:
         if key in self._sent:
