@@ -60,6 +60,15 @@ def test_jobs_on_an_unresponsive_node_are_not_requeued(tmp_path: Path) -> None:
     assert (result.returncode, result.stdout) == (0, "")
 
 
+@pytest.mark.parametrize("updates", [0, 2])
+def test_worker_sends_updates_only_until_the_master_knows_it(tmp_path: Path, updates: int) -> None:
+    (tmp_path / "sent").touch()
+    install(tmp_path, "condor_reconfig", "printf . >>sent")
+    install(tmp_path, "condor_status", f"read -r sent <sent; [ ${{#sent}} != {updates} ] || echo slot1")
+    assert on(tmp_path, sys.executable, str(FILES / "announce.py"), MACHINE).returncode == 0
+    assert (tmp_path / "sent").read_text() == "." * updates
+
+
 def run_demand(node: Path, slot: dict) -> dict:
     """Describe a node that is named by a removed job, which no longer occupies it."""
     install(node, "condor_config_val", """echo '{"sizes": {}, "nodes": {"compute001": "compute"}}'""")

@@ -51,6 +51,14 @@
       {{ "condor_reconfig" if "elasticluster_set_up" not in group_names
          or htcondor_files.written | select("search", "pool.conf") | list else omit }}
     log: /var/log/condor/MasterLog
+  register: htcondor_service
+
+- name: Announce the worker to a restarted master
+  elasticluster_script:
+    name: announce.py
+    args: ["{{ inventory_hostname }}.{{ htcondor_domain }}"]
+  when: not htcondor_is_master and htcondor_service is not changed and "elasticluster_set_up" not in group_names
+  changed_when: false
 
 - name: Update HTCondor pool membership and requeue dead jobs
   elasticluster_script:
