@@ -1,10 +1,14 @@
 """Deciding which jobs belong to a run."""
 
+import json
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
+from elasticluster._node.run import directory
 from elasticluster._node.run.follow_on import CERTAIN, FOREIGN, NEARBY, POSSIBLE, JobTree
+from elasticluster._node.run.tracking import Jobs
 
 WORK = "/home/me/elasticluster-runs/a/work"
 
@@ -35,6 +39,21 @@ def build_tree(*jobs):
 )
 def test_job_is_known_to_belong_to_a_run_only_if_it_descends_from_the_runs_first_job(jobs, origin):
     assert [*build_tree(*jobs).jobs.values()][-1]["origin"] == origin
+
+
+def test_job_is_recognized_by_its_session_although_the_script_began_during_the_query(tmp_path, monkeypatch):
+    monkeypatch.setattr(directory, "find_home", lambda: tmp_path)
+    run = directory.RunDirectory("a")
+    run.tasks.mkdir(parents=True)
+    for name, value in {"job": {"id": "1"}, "verbs": ["jobs"], "baseline": ""}.items():
+        run.save(name, value)
+
+    def list_jobs(*_args, stdin):
+        run.save("tasks/0.json", {"session": 77})
+        missed = json.loads(stdin)["session"] != 77
+        return {"jobs": [{"id": "2", "state": "queued", "parents": ["1"], "missed": missed}]}
+
+    assert Jobs(run, SimpleNamespace(call=list_jobs)).update_tree().jobs["2"]["origin"] == CERTAIN
 
 
 @pytest.mark.parametrize(

@@ -117,8 +117,10 @@ class Jobs:
         if not self.are_listed():
             return tree
         query = {**tree.build_query(), "since": int((self._run.root / "baseline").stat().st_mtime)}
-        query["session"] = self._run.load("tasks/0.json").get("session")
+        query["session"] = self._load_session()
         listing = self._scheduler.call("jobs", job["id"], stdin=json.dumps(query))
+        if query["session"] != self._load_session():  # the script has just begun, and may have submitted jobs
+            return self.update_tree(cancel=cancel, gently=gently)
         self.interval = listing.get("interval", WATCH_SECONDS)
         tree.update(listing["jobs"])
         doomed = tree.list_cancellable() if cancel or job.get("cancelled") else []
@@ -132,6 +134,10 @@ class Jobs:
         if tree.jobs != self._run.load("jobs"):
             self._run.try_save("jobs", tree.jobs)
         return tree
+
+    def _load_session(self) -> int | None:
+        session: int | None = self._run.load("tasks/0.json").get("session")
+        return session
 
     def track_state(self) -> tuple[Any, Any]:
         """Return the job and its state, and store the reason for its end before the scheduler forgets it."""
